@@ -1,5 +1,6 @@
-//! Two thousand random storms of a minute each, in none of which a promise falls; and the proof that
-//! one would be noticed. Half of them end for everyone, half for a random majority alone.
+//! Two thousand runs of basic Raft with a minute of random faults each. No property may be violated, and a
+//! rule that is off must be detected. Half of the runs then heal all servers, and half only a random
+//! majority.
 
 use crate::common::storms;
 use crate::common::{least, seeds};
@@ -15,17 +16,17 @@ use wavetank::raft::{
 use wavetank::sim::{Action, Content, Event, Seed, Server, Stepped, Watch, World, chaos, notation};
 
 const SEEDS: u64 = 2000;
-/// For one seed in so many a trace is made, and its events are counted. (A trace changes nothing.)
+/// One seed in this many is traced, so that its events can be counted. Tracing does not change a run.
 const TALLY_EVERY: u64 = 20;
-/// From the end of the storm to a leader, at most.
+/// The time allowed from healing until there is a leader.
 const LEADER_WITHIN_US: u64 = 5_000_000;
-/// From one more write to equal logs everywhere, at most. A leader may have to go back a thousand entries and send them
-/// again, one in each round trip.
+/// The time allowed from one more write until all logs are equal. A leader may have to go back a thousand
+/// entries and send them again, one in each round trip.
 const EQUAL_WITHIN_US: u64 = 15_000_000;
-/// So long after the end of the storm the checker has seen whether there was a leader when one was due.
+/// The time after healing by which the checker has decided whether a leader was elected in time.
 const JUDGED_AFTER_US: u64 = 12_000_000;
 
-/// A checker that counts what it sees.
+/// A checker that also counts events.
 struct Tally {
     checker: Checker,
     counts: Counts,
@@ -52,18 +53,18 @@ impl Judge for Tally {
     }
 }
 
-/// The storm of that seed, over a world with these rules. It stops early where a promise falls.
+/// Returns the world and the planned faults for a seed, with these rules.
 fn storm(seed: u64, rules: Rules) -> (World, Vec<(u64, Action)>) {
     let (setup, actions) = Plan::Figure2.draw(seed, 0, STORM_US, rules, |_| {});
     (World::new(&setup), actions)
 }
 
-/// Those for whom the storm has ended.
+/// Returns the healed servers.
 fn concerned(world: &World, majority: ServerSet) -> Vec<&Server> {
     majority.iter().filter_map(|id| world.server(id)).collect()
 }
 
-/// Who leads them, if one does and everyone of them knows it.
+/// Returns the leader of the healed servers, if all of them know it.
 fn settled_leader(world: &World, majority: ServerSet) -> Option<ServerId> {
     let servers = concerned(world, majority);
     let leaders: Vec<&&Server> = servers.iter().filter(|server| server.node.is_leader()).collect();
@@ -73,7 +74,8 @@ fn settled_leader(world: &World, majority: ServerSet) -> Option<ServerId> {
     servers.iter().all(knows).then(|| leader.node.id())
 }
 
-/// Whether all their logs, commitIndexes and stores are equal, and everything is committed and applied.
+/// Returns whether the healed servers have equal logs, commit indexes and stores, with everything committed
+/// and applied.
 fn all_equal(world: &World, majority: ServerSet) -> bool {
     let servers = concerned(world, majority);
     servers.iter().all(|server| {
@@ -101,7 +103,8 @@ fn run_until_it_holds<J: Judge>(
     Some(world.now_us() - from_us)
 }
 
-/// A minute of storm, then calm: nothing is broken, and the cluster comes together again.
+/// Injects faults for a minute and heals them. Asserts that no property is violated and that the cluster
+/// converges.
 fn survive<J: Judge>(seed: u64, make: impl Fn(Checker) -> J) -> (Counts, J) {
     let (mut world, actions) = storm(seed, Rules::ALL_ON);
     let mut judge = make(Checker::new(&world));
@@ -157,7 +160,7 @@ fn no_promise_falls_in_two_thousand_storms_and_every_cluster_recovers() {
     each.iter().for_each(|counts| all.add(counts));
     println!("{all:#?}\nin {:.1} s", begun.elapsed().as_secs_f64());
 
-    // It was not idle.
+    // Check that the runs exercised enough faults and features.
     assert_eq!(all.of("seeds"), seeds);
     assert!(all.of("seeds that ended for a majority") * 10 >= seeds * 3, "most clusters have a majority");
     assert!(all.of("seeds that committed") * 10 >= seeds * 9, "most storms have room for commands");
@@ -195,7 +198,7 @@ fn a_storm_catches_a_broken_rule() {
     storms::assert_caught(&rules, |seed| chaos::plan(Seed(seed), 0, STORM_US));
 }
 
-/// Looks at each message that leaves, and at the disk of its sender.
+/// Checks that each message leaves only after the state that it reports is on its sender's disk.
 struct Customs {
     looked: u64,
     waited: u64,

@@ -1,11 +1,12 @@
-//! Two thousand random storms over all of Raft: every option drawn at random and switched while the run
-//! goes on, servers added, removed, wiped and made to lead, snapshots, torn writes, clocks that drift.
-//! No promise falls, no safe read is stale, no command of a session takes effect twice, and whoever is
-//! left of the cluster comes together again. Every other storm ends for a random majority only, and for that
-//! Liveness holds.
+//! Two thousand runs with random faults and all of Raft's extensions: random options that change during the
+//! run, membership changes, wiped disks, transfers, snapshots, torn writes and clock drift.
 //!
-//! `WAVETANK_SEEDS=100000 cargo test --release -p storms campaign_all::` looks at more, and
-//! `WAVETANK_SEED=17` at that one alone.
+//! No property may be violated, no safe read may be stale, no command of a session may take effect twice, and
+//! the remaining servers must converge. Every other run heals only a random majority, for which Liveness must
+//! hold.
+//!
+//! `WAVETANK_SEEDS=100000 cargo test --release -p storms campaign_all::` runs more seeds, and
+//! `WAVETANK_SEED=17` only that one.
 
 use crate::common::storms;
 
@@ -22,24 +23,24 @@ use wavetank::sim::{
 };
 
 const SEEDS: u64 = 2000;
-/// For one seed in so many a trace is made, and its events are looked at. (A trace changes nothing.)
+/// One seed in this many is traced, so that its events can be checked. Tracing does not change a run.
 const TRACE_EVERY: u64 = 5;
-/// From the end of the storm to a leader that has committed something, at most.
+/// The time allowed from healing until a leader has committed an entry.
 const LEADER_WITHIN_US: u64 = 20_000_000;
-/// From then to equal state machines on all members, at most.
+/// The further time allowed until all members have equal state machines.
 const EQUAL_WITHIN_US: u64 = 10_000_000;
 
-/// A checker that also follows what the clients are told.
+/// A checker that also verifies the results that clients receive.
 struct Witness {
     checker: Checker,
     counts: Counts,
     /// Whether clients have sessions from the start to the end, and none but C2 writes to its keys.
     sessions: bool,
-    /// When which value of the background client's keys was acknowledged.
+    /// For each key of the background client, the acknowledged values and their times.
     acknowledged: BTreeMap<String, Vec<(u64, u64)>>,
     increments_done: u64,
     increments_unknown: u64,
-    /// What a client was told that can't be.
+    /// A description of an impossible result that a client received.
     wrong: Option<String>,
 }
 
@@ -65,7 +66,7 @@ impl Watch for Witness {
 }
 
 impl Witness {
-    /// A client knows the outcome of a request.
+    /// Checks and records the outcome of a client's request.
     fn hear(&mut self, finished: &Finished) {
         let Finished { client, op, called_us, returned_us, outcome, .. } = finished;
         match (op, outcome) {
@@ -90,7 +91,7 @@ impl Witness {
         }
     }
 
-    /// How often the counter was incremented, and how often it may have been.
+    /// Asserts that the counter lies between the numbers of acknowledged and of possible increments.
     fn check_counter(&self, seed: u64, world: &World, store: &Server) {
         let under_way = world.clients().iter().filter_map(|client| client.call.as_ref());
         let under_way = under_way
@@ -112,15 +113,14 @@ impl Judge for Witness {
     }
 }
 
-/// The server that has committed most, of those that know of a cluster.
+/// Returns the server with the highest commitIndex among those that know a configuration.
 fn authority(world: &World) -> &Server {
     let knows = |server: &&Server| !server.node.configuration().members().is_empty();
     let known = world.servers().iter().filter(knows);
     known.max_by_key(|server| (server.node.commit(), server.node.term())).expect("there is one")
 }
 
-/// Everyone who may still have a say: the members of the last configuration that is known to be
-/// committed, and of all later ones that stand in some log.
+/// Returns the members of the last committed configuration, and of all later ones in any log.
 fn concerned(world: &World) -> ServerSet {
     let commit = authority(world).node.commit();
     let committed = authority(world).node.log().configuration_at(commit).members();
@@ -135,7 +135,7 @@ fn concerned(world: &World) -> ServerSet {
     later.chain(world.servers().iter().map(awaited)).fold(committed, ServerSet::or)
 }
 
-/// Whom a leader is to bring in as soon as some have caught up (D4.2.1).
+/// Returns the servers that a leader will add once they have caught up (D4.2.1).
 fn awaited(server: &Server) -> ServerSet {
     match server.node.leadership().and_then(|leading| leading.catch_up).map(|catch_up| catch_up.change) {
         Some(Change::Add(id) | Change::Learner(id)) => [id].into_iter().collect(),
@@ -144,7 +144,8 @@ fn awaited(server: &Server) -> ServerSet {
     }
 }
 
-/// Those who are not concerned are switched off: without stickiness they would go on disturbing (D4.2.3).
+/// Stops all servers outside `keep`. Without stickiness, removed servers would keep disrupting the cluster
+/// (D4.2.3).
 fn switch_off_others<J: Judge>(world: &mut World, keep: ServerSet, judge: &mut J) {
     let others: Vec<ServerId> = world.ids().filter(|id| !keep.contains(*id)).collect();
     for server in others {
@@ -152,7 +153,8 @@ fn switch_off_others<J: Judge>(world: &mut World, keep: ServerSet, judge: &mut J
     }
 }
 
-/// Whether those whose disks are not lost are enough for every configuration that may be in force.
+/// Returns whether the servers that still have disks form a quorum of every configuration that may be in
+/// force.
 fn can_recover(world: &World) -> bool {
     let alive = world.servers().iter().filter(|server| !server.retired).map(|server| server.node.id());
     let alive = alive.collect();
@@ -170,7 +172,7 @@ fn can_recover(world: &World) -> bool {
     })
 }
 
-/// Who leads, has committed something of its own term, and has no change of the configuration ahead.
+/// Returns the leader, if it has committed an entry of its own term and has no membership change pending.
 fn leader(world: &World) -> Option<&Server> {
     let leads = |server: &&Server| {
         let node = &server.node;
@@ -213,8 +215,8 @@ fn run_until_it_holds<J: Judge>(
     true
 }
 
-/// What an administrator does when the storm is over: everything is mended, and servers that are no
-/// longer members are switched off. Returns whether stickiness was needed.
+/// Recovers the cluster as an administrator would: heals all faults, and stops servers that are no longer
+/// members. Returns whether stickiness was needed.
 fn recover<J: Judge>(seed: u64, world: &mut World, judge: &mut J) -> bool {
     for action in chaos::calm(world) {
         world.act(&action, judge).unwrap_or_else(|why| panic!("seed {seed}: {action:?}: {why}"));
@@ -248,9 +250,8 @@ fn recover<J: Judge>(seed: u64, world: &mut World, judge: &mut J) -> bool {
     disturbed
 }
 
-/// Whether there is a leader as [`leader`] has it. Without a no-op one needs a command to commit
-/// something of its own: it gets one. What may be in force stands in its log, so whoever is in no
-/// configuration there can be switched off.
+/// Returns whether [`leader`] finds one, and otherwise helps: proposes a command, which a leader without a
+/// no-op needs in order to commit, and stops the servers that are in no configuration of its log.
 fn has_leader<J: Judge>(world: &mut World, judge: &mut J) -> bool {
     if leader(world).is_some() {
         return true;
@@ -273,7 +274,7 @@ fn has_sessions(setup: &Setup, actions: &[(u64, Action)]) -> bool {
     setup.options.sessions && !actions.iter().any(switched_off) && !actions.iter().any(loaded)
 }
 
-/// A minute of storm, then calm.
+/// Injects faults for a minute, heals them, and checks that the cluster recovers.
 fn survive<J: Judge>(seed: u64, make: impl Fn(Checker, bool) -> J) -> (Counts, J, World) {
     let (setup, actions) = chaos::plan_of_all(Seed(seed), 0, STORM_US);
     let mut world = World::new(&setup);
@@ -342,7 +343,7 @@ fn no_promise_falls_in_two_thousand_storms_over_all_of_raft() {
     for_seeds(seeds, one).iter().for_each(|counts| all.add(counts));
     println!("{all:#?}\nin {:.1} s", begun.elapsed().as_secs_f64());
 
-    // It was not idle.
+    // Check that the runs exercised enough faults and features.
     assert_eq!(all.of("seeds"), seeds);
     let rare = ["disks wiped"];
     let some = [

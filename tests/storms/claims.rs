@@ -1,9 +1,9 @@
-//! What sentences claim, held against what happened: in storms, with all rules on and with each one off, every
-//! claim of every event is compared with the event, with the messages that it brought about, and with the servers
-//! as they were before it and after it. The comparison shares nothing with the code that writes the sentences.
+//! Tests that the sentences which explain events are true. In runs with random faults, with all rules on and
+//! with each one off, every claim is compared with its event, the messages sent, and the servers before and
+//! after. The comparison shares no code with the sentences.
 //!
-//! `WAVETANK_CLAIMS_SEEDS=40` looks at that many storms of each plan for each rule (20 with `WAVETANK_LONG`),
-//! `WAVETANK_CLAIMS_US` at longer ones, and `WAVETANK_CLAIMS_SHOWN` shows more of what is wrong.
+//! `WAVETANK_CLAIMS_SEEDS=40` sets the number of runs for each plan and rule (20 with `WAVETANK_LONG`),
+//! `WAVETANK_CLAIMS_US` their length, and `WAVETANK_CLAIMS_SHOWN` how many failures are printed.
 
 mod judge;
 mod situations;
@@ -15,15 +15,15 @@ use wavetank::raft::{Rule, Rules};
 use wavetank::sim::World;
 use witness::Witness;
 
-/// How long the storms last, in microseconds.
+/// The length of each run, in microseconds.
 const UNTIL_US: u64 = 8_000_000;
 
-/// The number that an environment variable asks for, in place of the usual one.
+/// Reads a number from an environment variable, or returns `usual`.
 fn asked(name: &str, usual: u64) -> u64 {
     std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(usual)
 }
 
-/// A storm, and who has watched it.
+/// Simulates one run with faults, and returns the observer that checked its claims.
 fn storm(plan: Plan, seed: u64, off: Rules) -> Witness {
     let until_us = asked("WAVETANK_CLAIMS_US", UNTIL_US);
     let (setup, actions): Script = plan.draw(seed, 0, until_us, off, |_| {});
@@ -36,7 +36,7 @@ fn storm(plan: Plan, seed: u64, off: Rules) -> Witness {
     witness
 }
 
-/// Storms for these rules off, each with seeds of its own.
+/// Asserts that all claims are true in each case, which is a rule to switch off and a first seed.
 fn holds(cases: &[(Option<Rule>, u64)]) {
     let usual = if std::env::var_os("WAVETANK_LONG").is_some() { 20 } else { seeds(2) };
     let seeds = asked("WAVETANK_CLAIMS_SEEDS", usual);
@@ -63,7 +63,7 @@ fn what_is_said_is_so_with_all_rules_on() {
     holds(&(0..4).map(|part| (None, 100 * part)).collect::<Vec<_>>());
 }
 
-/// Every rule off in turn, in two halves that run side by side.
+/// Tests half of the rules, so that the two halves can run in parallel.
 fn half(odd: u64) {
     let rules = (0..).zip(Rule::ALL).map(|(number, &rule)| (Some(rule), 1000 * (number + 1)));
     holds(&rules.filter(|(_, first)| first / 1000 % 2 == odd).collect::<Vec<_>>());

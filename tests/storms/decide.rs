@@ -1,4 +1,5 @@
-//! Whether logs can occur: the decision agrees with an enumeration that shares no code with it, and reads what courses write.
+//! Tests the decision whether logs are reachable against an independent enumeration, and the parsing of
+//! states as courses write them.
 
 use crate::common::is_full;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -20,7 +21,8 @@ fn typed(logs: &[Log]) -> String {
     logs.iter().enumerate().map(row).collect::<Vec<_>>().join(" / ")
 }
 
-/// The verdict. A "yes" has to replay in the simulator and end with these logs.
+/// Returns whether these logs are reachable, if that is decided. A "yes" must replay in the simulator and end
+/// with them.
 fn decide(logs: &[Log]) -> Option<bool> {
     let pattern = Pattern::parse_lenient(&typed(logs)).unwrap();
     let found = answer(&pattern);
@@ -211,7 +213,7 @@ fn states_are_read_as_courses_write_them() {
     for case in table.split("\n\n").skip(1) {
         let is_expectation = |line: &&str| ["=> ", "note ", "error "].iter().any(|it| line.starts_with(it));
         let (expected, text): (Vec<&str>, Vec<&str>) = case.lines().partition(is_expectation);
-        // Windows, and a word processor's spaces.
+        // Also try Windows line endings and non-breaking spaces.
         for text in [text.join("\n"), text.join("\r\n").replace(' ', "\u{a0}")] {
             let found: Vec<String> = match Pattern::parse_lenient(&text) {
                 Err(why) => vec![format!("error {why}")],
@@ -239,7 +241,7 @@ fn a_stored_start_keeps_its_reading_and_a_typed_one_gets_the_right_one() {
     let text = "index: 1 2\nA: 1 1\nB: 1";
     assert_eq!(notation::parse(text).unwrap().len(), 3);
     assert_eq!(notation::parse(&notation::start_text(text)).unwrap().len(), 2);
-    // The terms with which the run starts were not typed, so no answer rests on them.
+    // The user omitted the servers' terms, so no answer may depend on those chosen for the run.
     let start = notation::start_text_with_terms("leader 1 1 / (a) 1 2 / (b) 1");
     assert_eq!(notation::parse(&start).unwrap()[0].term.0, 3);
     let pattern = Pattern::parse(&start).unwrap();

@@ -1,5 +1,5 @@
-//! Storms end in two ways: for everyone, or for a random majority, while all other faults stay. Liveness holds
-//! in both; and where a rule is off, it is violated for the majority while the others stay as they are.
+//! Tests the two ways to end fault injection: healing all servers, or only a random majority. Liveness must
+//! hold after both, and be violated if a rule that it needs is off.
 
 use crate::common::{least, seeds};
 use wavetank::check::{Checker, Property};
@@ -16,7 +16,8 @@ fn endings(seeds: u64, plan: Plan, ending: Ending, off: &[Rule]) -> Hunt {
     Hunt { plan, until_us: STORM_US, ending, off, target, all: true, ..Hunt::new(0..seeds) }
 }
 
-/// PreVote, the check of the quorum and stickiness are on: servers outside may be heard.
+/// Switches on PreVote, CheckQuorum and stickiness, with which a majority tolerates messages from unhealed
+/// servers.
 fn ignoring(options: &mut Options) {
     (options.pre_vote, options.check_quorum, options.stickiness) = (true, true, true);
 }
@@ -42,7 +43,7 @@ fn liveness_holds_for_those_for_whom_a_storm_has_ended() {
     }
 }
 
-/// In how many runs Liveness is violated first.
+/// Returns the number of runs whose first violation is of Liveness.
 fn violated(rule: Rule, ending: Ending) -> u64 {
     let report = go(&endings(300, Plan::Figure2, ending, &[rule]), ignoring);
     report.violations.get(&Property::Liveness).copied().unwrap_or(0)
@@ -50,13 +51,14 @@ fn violated(rule: Rule, ending: Ending) -> u64 {
 
 #[test]
 fn a_leader_that_does_not_step_down_is_in_the_way_of_the_others() {
-    // It is heard and hears nobody, so it is followed for ever: outside of a majority, or after a last blow.
+    // A leader that can send but not receive keeps its followers for ever. Both endings can leave such a
+    // leader.
     for ending in [Ending::Healed, Ending::Majority] {
         assert!(violated(Rule::CheckQuorum, ending) > 0, "{ending:?}");
     }
 }
 
-/// The world of a seed as its storm leaves it.
+/// Returns the world of a seed after fault injection, before healing.
 fn after_the_storm(seed: u64, plan: Plan, adjust: fn(&mut Options)) -> World {
     let (setup, actions) = plan.draw(seed, 0, STORM_US, Rules::ALL_ON, adjust);
     let mut world = World::new(&setup);
@@ -65,7 +67,7 @@ fn after_the_storm(seed: u64, plan: Plan, adjust: fn(&mut Options)) -> World {
     world
 }
 
-/// What is wrong with servers, links and messages outside of a majority.
+/// The faults of the servers, links and messages outside the healed majority.
 #[derive(Debug, PartialEq)]
 struct Outside {
     servers: Vec<(bool, bool, i32)>,
@@ -110,7 +112,7 @@ fn a_majority_heals_and_all_other_faults_stay() {
         for action in &actions {
             assert!(world.act(action, &mut checker).is_ok(), "seed {seed}: {action:?}");
         }
-        // Those that it crashes are down, and all else is as it was.
+        // Healing may crash servers outside the majority, but must change nothing else there.
         let mut after = Outside::of(&world, majority);
         let crashes = actions.iter().filter(|action| matches!(action, Action::Crash { .. })).count();
         for (now, then) in after.servers.iter_mut().zip(&before.servers) {

@@ -1,5 +1,5 @@
-//! The search beside a plain one, which knows nothing of rows of numbers, of names that can be exchanged or
-//! of what may be forgotten: both come to the same goals by equally short runs, or to none.
+//! Compares the search with a naive one that has no interning, symmetry reduction or pruning. Both must reach
+//! the same goals in the same number of steps.
 
 use std::collections::HashSet;
 use wavetank::check::Property;
@@ -7,7 +7,7 @@ use wavetank::check::goal::{Goal, Memory, Scene};
 use wavetank::explore::{Bounds, Ended, Grain, Local, Model, Search, search};
 use wavetank::raft::{Index, Message, Node, Rule, Rules, ServerId, Term};
 
-/// A state of the plain search.
+/// A state of the naive search.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct Plain {
     servers: Vec<Local>,
@@ -15,7 +15,7 @@ struct Plain {
     restarts: u8,
 }
 
-/// A state to look at, under these rules.
+/// A state and the rules in force, on which a goal can be evaluated.
 struct Look<'a>(&'a Plain, Rules);
 
 impl Scene for Look<'_> {
@@ -35,7 +35,7 @@ impl Scene for Look<'_> {
         self.1
     }
 
-    // The goals here ask only for the present.
+    // The goals of these tests do not refer to the history.
 
     fn leader_of(&self, _: Term) -> Option<ServerId> {
         None
@@ -51,7 +51,7 @@ impl Scene for Look<'_> {
 }
 
 impl Plain {
-    /// Every state one gesture later.
+    /// Returns all successors of this state.
     fn after(&self, rules: Rules, bounds: Bounds) -> Vec<Plain> {
         let mut all = Vec::new();
         let count = self.servers.len();
@@ -99,7 +99,7 @@ impl Plain {
         all
     }
 
-    /// A message arrives. The reply to it.
+    /// Delivers a message, and returns its reply.
     fn arrives(&mut self, message: Message, rules: Rules) -> Option<Message> {
         let (from, to) = (message.from, message.to);
         let (after, sent) = self.servers[to.slot()].receive(message, rules);
@@ -108,7 +108,7 @@ impl Plain {
     }
 }
 
-/// After how many gestures each goal is reached first, if ever.
+/// Returns the fewest steps to each goal, or `None` if it is unreachable.
 fn plainly(goals: &[Goal], rules: Rules, bounds: Bounds) -> Vec<Option<usize>> {
     let start = Plain { servers: Model::new(3).servers, held: None, restarts: 0 };
     let mut found = vec![None; goals.len()];

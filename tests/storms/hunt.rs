@@ -1,5 +1,5 @@
-//! The hunt over seeds: what it finds is a recording that shows it, and nothing of it depends on how many
-//! threads there are.
+//! Tests the fuzzer: each finding has a recording that reproduces it, and no result depends on the number of
+//! threads.
 
 use std::sync::Arc;
 use wavetank::check::goal::{Goal, Lookout};
@@ -20,7 +20,7 @@ fn first(report: &Report) -> &Hit {
     report.first.as_ref().expect("something was found")
 }
 
-/// A recording as it comes back from a file.
+/// Replays a recording after a round trip through JSON.
 fn again(recording: &Recording) -> Run {
     Run::replay(&Recording::from_json(&recording.to_json()).unwrap()).unwrap()
 }
@@ -37,7 +37,7 @@ fn a_broken_rule_is_found_and_its_recording_ends_where_the_promise_falls() {
         let run = again(&hit.recording);
         assert_eq!(run.violations().first(), Some(violation));
         assert_eq!(run.world().events() - 1, violation.event.0, "the run ends with that event");
-        // The seed alone brings it back.
+        // The seed alone reproduces the finding.
         let alone = go(&Hunt { plan, off, seeds: hit.seed..hit.seed + 1, ..seeds(0) }, 1);
         assert_eq!(alone.first.as_ref(), Some(hit));
     }

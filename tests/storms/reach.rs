@@ -1,5 +1,5 @@
-//! What is said against a state: nothing against one that a run comes to, be it in the search or in a
-//! storm; and something against most of the others.
+//! Tests the objections to unreachable states. A state that the search or a random run reaches must get none,
+//! and most other states must get one.
 
 use crate::common::{least, seeds};
 use std::collections::{BTreeSet, HashSet};
@@ -13,7 +13,7 @@ use wavetank::timeline::{Run, Start};
 
 const RULES: Rules = Rules::ALL_ON;
 
-/// A cluster with at most one message that is kept on its way. Any number of restarts.
+/// A cluster with at most one held message, and any number of restarts.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct Cluster {
     servers: Vec<Local>,
@@ -34,7 +34,7 @@ impl Cluster {
         sent.into_iter().find(|reply| reply.to == from && !reply.is_request())
     }
 
-    /// Every cluster one gesture later.
+    /// Returns all successors of this state.
     fn after(&self, term_max: u64, log_max: u64, holds: bool) -> Vec<Cluster> {
         let mut all = Vec::new();
         for (at, local) in self.servers.iter().enumerate() {
@@ -87,7 +87,7 @@ impl Cluster {
     }
 }
 
-/// A state whatever the servers are called.
+/// Formats a state so that the result does not depend on server ids.
 fn nameless(states: &[Shorthand]) -> String {
     let text =
         |state: &Shorthand| state.to_string().split_once(':').map(|(_, rest)| rest.to_owned()).unwrap();
@@ -113,7 +113,7 @@ fn reached(servers: u8, term_max: u64, log_max: u64, holds: bool) -> BTreeSet<St
     states
 }
 
-/// All that one server can be, alone.
+/// Returns all states of a single server within the bounds.
 fn alone(term_max: u64, log_max: u64) -> Vec<(RoleName, u64, Vec<Term>, u64)> {
     let mut logs: Vec<Vec<Term>> = vec![vec![]];
     let mut all = logs.clone();
@@ -142,7 +142,7 @@ fn alone(term_max: u64, log_max: u64) -> Vec<(RoleName, u64, Vec<Term>, u64)> {
     states
 }
 
-/// Every state of three servers, whatever they are called.
+/// Returns all states of three servers, up to a permutation of their ids.
 fn all_of_three(term_max: u64, log_max: u64) -> Vec<Vec<Shorthand>> {
     let alone = alone(term_max, log_max);
     let state = |server: ServerId, at: usize| {
@@ -155,8 +155,8 @@ fn all_of_three(term_max: u64, log_max: u64) -> Vec<Vec<Shorthand>> {
     triples.map(|three| ServerId::first(3).zip(three).map(|(id, at)| state(id, at)).collect()).collect()
 }
 
-/// How many states the search comes to, and of those that it does not come to: against how many something
-/// is said. Nothing may be said against one that it comes to, nor if any of its servers has crashed.
+/// Counts the reached states, the unreached ones with an objection, and all unreached. Asserts that no reached
+/// state gets one, even with some of its servers crashed.
 fn cross_check(term_max: u64, log_max: u64, holds: bool) -> (usize, usize, usize) {
     let reached = reached(3, term_max, log_max, holds);
     let (mut against, mut others) = (0, 0);
@@ -181,18 +181,18 @@ fn cross_check(term_max: u64, log_max: u64, holds: bool) -> (usize, usize, usize
 fn nothing_is_said_against_a_state_that_the_search_reaches_and_much_against_the_others() {
     let mut bounds = vec![(2, 2, false), (3, 1, false)];
     if std::env::var_os("WAVETANK_LONG").is_some() {
-        // Some minutes, and half of the memory of a small machine.
+        // These bounds take some minutes, and half of the memory of a small machine.
         bounds.extend([(2, 1, true), (2, 2, true)]);
     }
     for (term_max, log_max, holds) in bounds {
         let (reached, against, others) = cross_check(term_max, log_max, holds);
         assert!(reached > 300, "{reached}");
-        // Some of the others are reached with more messages on their way, or with slower disks.
+        // Some of the remaining states are reachable with more messages in flight, or with slower disks.
         assert!(against * 100 > others * 95, "{against} of {others}");
     }
 }
 
-/// Judges every state of a run.
+/// Checks that no state of a run gets an objection.
 struct Doubter {
     checker: Checker,
     seed: u64,
@@ -266,7 +266,7 @@ fn what_is_said_against_a_state() {
     assert!(cases >= 25, "only {cases} cases were read");
 }
 
-/// The state at the end of the way to a state, done in the timed world.
+/// Constructs a run to a state, replays it in the simulator, and returns the final state.
 fn arrive(states: &[Shorthand]) -> Option<String> {
     let way = way(states)?;
     let run = replay(fresh(states.len() as u8, RULES).unwrap(), Grain::Gesture, &way, |_| ()).unwrap();
@@ -277,7 +277,7 @@ fn arrive(states: &[Shorthand]) -> Option<String> {
     Some(run.shorthand())
 }
 
-/// A state as a world has it: commitIndex is forgotten in a crash.
+/// Formats a state as the simulator would, in which a crashed server has lost its commitIndex.
 fn written(states: &[Shorthand]) -> String {
     let forget = |mut state: Shorthand| {
         if state.role.is_none() {
@@ -296,7 +296,7 @@ fn ways_that_are_put_together_lead_to_their_states() {
         assert_eq!(objections(&states), [], "{line}");
         assert_eq!(arrive(&states).as_deref(), Some(&*written(&states)), "{line}");
     }
-    // To what is impossible no way leads.
+    // No run is constructed for an impossible state.
     assert_eq!(way(&notation::parse("S1:L2 / S2:L2 / S3:F2").unwrap()), None);
 }
 
@@ -321,12 +321,12 @@ fn to_most_states_that_the_search_reaches_a_way_can_be_put_together() {
     assert!(ways * 100 > all * 80, "{ways} of {all}");
 }
 
-/// A state that takes a restart: S1 has made the entry and leads no more.
+/// A state that needs a restart: S1 appended the entry, but is no longer the leader of that term.
 const RESTARTED: &str = "S1:F1 1 / S2:F1 / S3:F0";
-/// A state to which no run can be put together: it takes a search.
+/// A state for which no run can be constructed, so that it needs a search.
 const SEARCHED: &str = "S1:F0 / S2:F2 1 / S3:F2 1 c1";
 
-/// What programs are told of a state.
+/// Returns the JavaScript API's answer on whether a state is reachable.
 #[track_caller]
 fn told(state: &str, limits: &str) -> Reached {
     reach(state, limits).unwrap_or_else(|why| panic!("{state} {limits}: {why}"))
@@ -406,7 +406,7 @@ fn the_largest_state_is_judged() {
     assert!(notation::parse(&text).is_err());
 }
 
-/// The run of an answer, if it has one: replayed in the timed world, it has to end in a state that fits.
+/// Returns whether a run to this state is found. Asserts that the run replays to a matching state.
 fn reaches(text: &str) -> bool {
     let pattern = Pattern::parse(text).unwrap();
     let found = answer(&pattern);

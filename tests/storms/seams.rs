@@ -1,21 +1,20 @@
-//! The seams between features: every pair of fifteen, each pair in three ways, twenty random storms each.
-//! A feature is well tested alone; faults hide where two of them meet.
+//! Tests every pair of fifteen features together, in three orders, with twenty random runs each. Each feature
+//! is well tested alone, but bugs hide in their interactions.
 //!
-//! A feature is either an **option** (PreVote, CheckQuorum, stickiness, lease, ReadIndex, catch-up, snapshots,
-//! sessions, the no-op, pipelining) or a **thing done** (a transfer, a single change, a joint change, a pause,
-//! a clock that drifts). The three ways:
+//! A feature is either an **option** (PreVote, CheckQuorum, stickiness, lease, ReadIndex, catch-up,
+//! snapshots, sessions, the no-op, pipelining) or an **operation** (a transfer, a single change, a joint
+//! change, a pause, clock drift). The three orders are:
 //!
-//! - *both on*: both options are set from the start; a thing done is done again and again, from the first
-//!   leader on;
-//! - *the first switched on while running*: the second is on from the start. The first option is off until a
-//!   moment in the middle of the trouble, and is then set for everyone; a thing done is not done before that
-//!   moment, so the other one is in use already;
-//! - *the second*: the same with the roles exchanged.
+//! - *Both on*: options are set from the start, and operations are repeated once there is a leader.
+//! - *The first switched on while running*: the second is on from the start, and already in use when the
+//!   first is set for all servers, or first performed.
+//! - *The second switched on while running*: the reverse.
 //!
-//! At each of several encounters both are used at nearly the same moment ([`deeds`]): an option is used by what
-//! it is there for (a leader cut off from its majority for CheckQuorum, a new server for catch-up, reads for
-//! ReadIndex). Options outside of the pair are drawn; things outside of the pair are not done, apart from one or
-//! two short faults that any cluster survives. Then everything is repaired, and the cluster is left alone.
+//! Several times in a run, both features are exercised at nearly the same moment ([`deeds`]). An option is
+//! exercised by the situation that it exists for: an isolated leader for CheckQuorum, a new server for
+//! catch-up, reads for ReadIndex. Other options are random. Other operations are not performed, apart from
+//! one or two short faults that any cluster survives. Then all faults are healed, and the cluster runs
+//! undisturbed.
 //!
 //! What has to hold ([`leading`], [`transfers`], [`answers`]):
 //!
@@ -28,11 +27,11 @@
 //!   administrator is told is true ([`administration`]);
 //! - the checker finds nothing.
 //!
-//! Each cell says how often a premise held; a cell in which one never held fails as well.
+//! Each combination counts how often each premise held, and fails if one never did.
 //!
-//! `WAVETANK_STORMS=400` looks at that many storms a cell (200 with `WAVETANK_LONG`), `WAVETANK_CELL='transfer
-//! × joint'` at cells whose names contain that, and `WAVETANK_STORM=17` at that storm alone. The recording of a
-//! storm that fails is left in `target/seams`.
+//! `WAVETANK_STORMS=400` sets the runs for each combination (200 with `WAVETANK_LONG`).
+//! `WAVETANK_CELL='transfer × joint'` selects combinations by name, and `WAVETANK_STORM=17` a single run. The
+//! recording of a failed run is saved in `target/seams`.
 
 mod administration;
 mod answers;
@@ -65,7 +64,7 @@ fn storms() -> std::ops::Range<u64> {
     }
 }
 
-/// What came of the storms of a cell.
+/// The results of all runs of one feature combination.
 #[derive(Default)]
 struct Row {
     storms: u64,
@@ -80,7 +79,7 @@ impl Row {
         self.failed.extend(told.wrong.map(|wrong| (storm, wrong)));
     }
 
-    /// The premises that have to hold at least once in a cell, and never did.
+    /// Returns the premises that must hold at least once for this combination, but never did.
     fn never_held(&self, cell: Cell) -> Vec<&'static str> {
         let hands_over = cell.has(Feature::Transfer);
         let premises = [
@@ -113,7 +112,7 @@ fn every_two_features_work_together() {
     for (cell, row) in cells.iter().zip(&rows) {
         println!("{cell}: {} storms, {} failed; {}", row.storms, row.failed.len(), row.held);
         wrong.extend(row.failed.iter().map(|(storm, told)| format!("{cell}, storm {storm}: {told}")));
-        // Fewer storms may miss a premise by chance.
+        // With fewer runs, a premise may never hold just by chance.
         if each >= STORMS {
             wrong.extend(row.never_held(*cell).iter().map(|premise| format!("{cell}: never {premise}")));
         }

@@ -1,5 +1,5 @@
-//! The search: what it finds is a shortest run, and is done again in the timed world, to equal states; what
-//! it does not find is not there.
+//! Tests that the search finds shortest runs, that they replay in the simulator to equal states, and that it
+//! misses none within its bounds.
 
 use wavetank::check::Property;
 use wavetank::check::goal::{Goal, Memory};
@@ -22,12 +22,12 @@ fn violated(property: Property) -> Goal {
     goal(&format!("violated({property:?})"))
 }
 
-/// The search for a run in which a promise falls without a rule.
+/// Returns a search on three servers with one rule off.
 fn without(rule: Rule, grain: Grain, bounds: Bounds, goal: Goal) -> Search {
     Search { rules: Rules::without(&[rule]), bounds, ..Search::new(3, grain, goal) }
 }
 
-/// Does a run that was found again in the world; after each step the servers are as in the model.
+/// Replays a found run in the simulator, and asserts after each step that the servers equal the model's.
 fn done_again(within: &Search, gestures: &[Gesture]) -> Run {
     let mut expected = wavetank::explore::states(within, gestures).into_iter();
     let start = fresh(within.from.servers.len() as u8, within.rules).unwrap();
@@ -41,7 +41,7 @@ fn done_again(within: &Search, gestures: &[Gesture]) -> Run {
     run
 }
 
-/// Finds the shortest run in which the promise falls, and does it again in the world.
+/// Asserts that the shortest violation of `property` without `rule` has `steps` steps, and replays it.
 fn falls(rule: Rule, grain: Grain, bounds: Bounds, property: Property, steps: usize) {
     let within = without(rule, grain, bounds, violated(property));
     let found = run(&within);
@@ -51,8 +51,8 @@ fn falls(rule: Rule, grain: Grain, bounds: Bounds, property: Property, steps: us
     let replayed = done_again(&within, &way);
     assert!(replayed.violations().iter().any(|it| it.property == property), "{:?}", replayed.violations());
 
-    // With the rule on, the same steps do no harm: a server refuses, and either a later step is no longer
-    // possible, or the run ends with every promise kept.
+    // With the rule on, a server refuses: either a later step becomes impossible, or the run ends without a
+    // violation.
     if let Ok(kept) = replay(fresh(3, Rules::ALL_ON).unwrap(), grain, &way, |_| {}) {
         assert_eq!(kept.violations(), [], "{rule}");
     }
@@ -93,8 +93,7 @@ fn heartbeats_without_the_entries_that_wait_make_shorter_runs() {
     }
 }
 
-/// Two leaders of one term take commands at the same index: they are two, though their terms and indexes are
-/// the same.
+/// The commands of two leaders of one term must differ, even at the same index.
 #[test]
 fn two_leaders_of_a_term_take_two_commands() {
     for (rule, steps) in [(Rule::OneVotePerTerm, 8), (Rule::VoteSurvivesCrash, 9)] {
@@ -139,7 +138,7 @@ fn message_by_message_a_forgotten_vote_makes_two_leaders() {
     falls(Rule::VoteSurvivesCrash, Grain::Message, bounds, Property::ElectionSafety, 7);
 }
 
-/// Everything within small bounds.
+/// Returns a search whose bounds are small enough to exhaust.
 fn small(text: &str) -> Search {
     let bounds = Bounds { term_max: 3, log_max: 2, restarts_max: 1, ..neither() };
     Search { bounds, ..Search::new(3, Grain::Gesture, goal(text)) }
@@ -153,7 +152,7 @@ fn with_every_rule_on_no_promise_falls_within_small_bounds() {
     assert!(found.progress.states > 5_000);
 }
 
-/// The numbers are those of the search that knew neither heartbeats where entries wait nor names of commands.
+/// The expected counts are those of a search without empty heartbeats and without distinct commands.
 #[test]
 fn names_of_commands_make_no_states_where_every_rule_is_on() {
     for (bounds, states) in [
@@ -171,13 +170,13 @@ fn a_search_that_finds_nothing_says_which_bounds_kept_steps_back() {
     let advice_of = |search: &Search| advice(search, &run(search));
     let tiny = Bounds { term_max: 1, log_max: 1, ..neither() };
     let within = |bounds, text: &str| Search { bounds, ..small(text) };
-    // Every bound kept a step back; each is to be looser by one.
+    // Every bound excluded a step, so each should be raised by one.
     let all = [(Bound::Terms, 2), (Bound::Logs, 2), (Bound::Restarts, 1), (Bound::Messages, 1)];
     assert_eq!(advice_of(&within(tiny, "violated")), all);
-    // Without terms nobody leads and nobody asks: neither logs nor messages were in the way.
+    // Without elections there are no entries or requests, so their bounds excluded nothing.
     let no_terms = Bounds { term_max: 0, ..tiny };
     assert_eq!(advice_of(&within(no_terms, "violated")), [(Bound::Terms, 1), (Bound::Restarts, 1)]);
-    // Where the memory was full, tighter bounds go deeper.
+    // After the limit of states is reached, tighter bounds should be suggested.
     let full = Search { states_max: 1_000, bounds: gestures(), ..small("violated") };
     let tighter = [(Bound::Terms, 1), (Bound::Logs, 1), (Bound::Restarts, 0), (Bound::Messages, 0)];
     assert_eq!(advice_of(&full), tighter);
@@ -204,7 +203,7 @@ fn states_that_differ_only_in_names_count_as_one() {
     assert_eq!(named.progress.depth, nameless.progress.depth);
     let (all, kept) = (named.progress.states, nameless.progress.states);
     println!("{all} states, {kept} up to names");
-    // Three servers can change their names in six ways; few states stay the same.
+    // Three ids have six permutations, and few states are unchanged by one.
     assert!(kept * 6 >= all && kept * 5 < all, "{all} and {kept}");
 }
 
@@ -239,7 +238,7 @@ fn a_search_goes_on_from_where_a_run_has_come() {
     let mut last = None;
     let replayed = replay(rest, Grain::Gesture, &way, |run| last = Some(run.recording())).unwrap();
     assert_eq!(replayed.checker().committed(), Index(1));
-    // It is a recording like any other: from the beginning of the run to the goal.
+    // The result is an ordinary recording, from the start of the run to the goal.
     let again = Run::replay(&last.unwrap()).unwrap();
     assert_eq!(again.digest(), replayed.digest());
 }
@@ -291,7 +290,7 @@ fn s(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
 }
 
-/// Searches from where a run has come, and does what is found again.
+/// Searches from the end of a run, and replays the result.
 fn goes_on(so_far: &Run, text: &str) -> Found {
     let rest = at_rest(so_far).unwrap();
     let from = Model::of(rest.world(), rest.checker());

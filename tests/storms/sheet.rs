@@ -78,7 +78,7 @@ fn what_rests_on_a_missing_log_or_ends_at_a_bound_is_not_known() {
     assert_eq!(with_fate(&partial, EntryFate::Unknown), "1/1 2/2");
     assert!(partial.sections()[2].answers[0].contains("not known"));
     assert_eq!(with_fate(&sheet("S1:L 12 / S2 1 / S3 1 / S4:L 1 / S5 1"), EntryFate::Safe), "1/1");
-    // Searches know no pre-candidates.
+    // The searched model has no pre-candidates.
     let unsearchable = sheet("S1:P1 1 / S2:F1 / S3:F1");
     assert_eq!(unsearchable.can_occur, None);
     assert!(unsearchable.sections()[0].answers[0].starts_with("Not known"));

@@ -1,4 +1,4 @@
-//! Shrinking: what is left of a recording still shows what it showed, and nothing in it can be left out.
+//! Tests that a shrunk recording still shows its violation, and that none of its actions can be removed.
 
 use wavetank::check::Property;
 use wavetank::check::goal::Lookout;
@@ -9,7 +9,7 @@ use wavetank::timeline::{Recording, Run, Stamp, Start};
 
 const REPLAYS: u32 = 20_000;
 
-/// A storm in which a promise falls while this rule is off.
+/// Returns a fuzzed run that violates a property with this rule off.
 fn storm(plan: Plan, rule: Rule) -> Recording {
     let off = Rules::without(&[rule]);
     let report = hunt(&Hunt { plan, off, ..Hunt::new(0..300) }, 2, |_| {}, |_| true);
@@ -20,14 +20,14 @@ fn small(recording: &Recording, target: &Target) -> Shrunk {
     shrink(recording, target, REPLAYS, |_, _| true).unwrap()
 }
 
-/// What falls in a recording, first to last, as it comes back from a file.
+/// Returns the properties that a recording violates, in order, after a round trip through JSON.
 fn fallen(recording: &Recording) -> Vec<Property> {
     let recording = Recording::from_json(&recording.to_json()).unwrap();
     let run = Run::replay(&recording).unwrap();
     run.violations().iter().map(|violation| violation.property).collect()
 }
 
-/// Everything that a recording becomes by leaving one action out.
+/// Returns every copy of a recording that lacks one action.
 fn one_less(recording: &Recording) -> impl Iterator<Item = Recording> {
     (0..recording.actions.len()).map(|number| {
         let mut less = recording.clone();
@@ -63,10 +63,10 @@ fn a_storm_shrinks_to_a_recording_of_which_no_action_can_be_left_out() {
         for less in one_less(&recording) {
             assert!(!fallen(&less).contains(&first), "{rule}: an action can be left out");
         }
-        // The rule is what makes it fall.
+        // The violation depends on the rule being off.
         assert_eq!(recording.setup.rules_off, Rules::without(&[rule]));
         assert_eq!(fallen(&recording.clone().with_rules_on(Rules::without(&[rule]))), [], "{rule}");
-        // It ends where the promise falls.
+        // The recording ends at the violation.
         let run = Run::replay(&recording).unwrap();
         assert_eq!(run.world().events() - 1, run.violations()[0].event.0);
         assert_eq!(small(&recording, &Target::Any).recording, recording, "small things stay as they are");
@@ -77,7 +77,7 @@ fn s(n: u8) -> ServerId {
     ServerId::new(n).unwrap()
 }
 
-/// Two leaders in one term, scripted among much that has nothing to do with it.
+/// Returns a scripted run with two leaders in one term, padded with irrelevant actions.
 fn made_by_hand() -> Recording {
     let mut setup = Setup::new(5, 987_654_321);
     setup.rules_off = Rules::without(&[Rule::QuorumOfAll, Rule::PrevLogTerm, Rule::CommitAfterQuorum]);

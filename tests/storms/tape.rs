@@ -1,4 +1,4 @@
-//! The term tape beside the world itself, over random storms.
+//! Compares the term history with the simulated world, in runs with random faults.
 
 use crate::common;
 use crate::common::{least, seeds};
@@ -12,7 +12,7 @@ use wavetank::sim::{Action, Event, Options, Outcome, Setup, Stepped, Watch, Worl
 use wavetank::timeline::tape::{Class, Life, MarkKind, Standing, Tape};
 use wavetank::timeline::{Point, Run};
 
-/// What a server of the world is, as the tape would have it.
+/// Returns the status that the term history should show for a server.
 fn standing(world: &World, id: ServerId) -> Standing {
     let server = world.server(id).unwrap();
     let life = match server {
@@ -24,7 +24,7 @@ fn standing(world: &World, id: ServerId) -> Standing {
     Standing { life, role: server.node.role().name(), term: server.node.term() }
 }
 
-/// What a plain look at a world and an event shows.
+/// A naive record of roles, logs and commits, read directly from the world.
 #[derive(Default)]
 struct Plain {
     roles: Vec<(bool, RoleName, Term, Index)>,
@@ -81,12 +81,12 @@ impl Plain {
     }
 }
 
-/// A checker, a tape, and the plain record that it is compared with after each event.
+/// Feeds a term history, and compares it with the naive record after each event.
 struct Beside {
     checker: Checker,
     tape: Tape,
     plain: Plain,
-    /// The tape as it was after so many events.
+    /// Copies of the term history, taken at intervals of `every` events.
     kept: Vec<Tape>,
     every: u64,
 }
@@ -142,7 +142,7 @@ impl Judge for Beside {
     }
 }
 
-/// A storm of that seed, watched.
+/// Simulates a seed's run with faults, while comparing its term history.
 fn storm(plan: Plan, seed: u64, off: Rules) -> (World, Beside, usize) {
     let until_us = 20_000_000;
     let (setup, actions) = plan.draw(seed, 0, until_us, off, |_| {});
@@ -198,7 +198,7 @@ fn until_is_the_tape_that_was_fed_only_so_far() {
     }
 }
 
-/// The tape of a run so far, fed from its trace.
+/// Builds the term history of a run from its trace.
 fn tape_of(run: &Run, begin: &World) -> Tape {
     let mut tape = Tape::begin(begin);
     let mut violations = run.violations().iter().peekable();
@@ -291,7 +291,7 @@ fn cuts_begin_and_end() {
 
 #[test]
 fn an_hour_of_five_busy_servers_takes_little_more_than_a_megabyte() {
-    // Six minutes of it: what grows, grows evenly.
+    // Simulate six minutes and extrapolate, since the size grows linearly.
     let setup = Setup::new(5, 3);
     let options = Options { workload_every_us: 100_000, ..setup.options.clone() };
     let setup = Setup { options, ..setup };

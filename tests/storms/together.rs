@@ -1,4 +1,5 @@
-//! Rules that need each other: the facts are what a search finds, and every row has a run.
+//! Tests the table of rules that need each other: its stored results match a new search, and every pair has a
+//! recording.
 
 use std::collections::BTreeSet;
 use wavetank::check::Property;
@@ -50,7 +51,7 @@ fn every_row_has_a_run_and_needs_both_rules_off() {
     assert_eq!(kept, rows.iter().map(|row| format!("{}.json", row.name())).collect());
 }
 
-/// What the laboratory of the page reads. `WAVETANK_GOLDEN=write` writes it.
+/// Checks the index of pairs that the page loads. `WAVETANK_GOLDEN=write` rewrites it.
 #[test]
 fn the_index_has_every_row_with_its_par() {
     let line = |row: &Row| {
@@ -66,8 +67,8 @@ fn the_index_has_every_row_with_its_par() {
     assert_eq!(std::fs::read_to_string(path).unwrap_or_default(), index);
 }
 
-/// The run of each row takes as many gestures as the search says, counted as the page counts them; the goal of the experiment is
-/// reached by it, and by no run with only one of the rules off.
+/// Each pair's recording has as many moves, as the page counts them, as the search found. It reaches the
+/// experiment's goal, but not with only one of the rules off.
 #[test]
 fn every_pair_is_an_experiment_that_its_recording_solves() {
     for row in rows(&facts()) {
@@ -87,7 +88,7 @@ fn every_pair_is_an_experiment_that_its_recording_solves() {
     }
 }
 
-/// Those of few states are looked at anew.
+/// Repeats the stored searches that have few states.
 #[test]
 fn the_facts_are_what_a_search_finds() {
     let facts = facts();
@@ -115,7 +116,7 @@ fn each_property_falls_as_soon_as_a_search_for_it_alone_says() {
             assert_eq!(told, alone.run.map(|run| run.len()), "{off}: {property}");
         }
     }
-    // With every rule on there is nothing to tell.
+    // With every rule on, no violation is reported.
     let tiny = Bounds { restarts_max: 0, ..extent.bounds() };
     let (told, found) = first_violations(&Search { bounds: tiny, ..plain() }, &PROPERTIES, |_| true);
     assert!(told.is_empty());
@@ -134,7 +135,7 @@ fn fact(off: &[Rule], violated: &[(Property, u32)]) -> Fact {
     }
 }
 
-/// How two rules need each other, by what they do alone and together.
+/// A pair is classified by what its rules violate alone and together.
 #[test]
 fn rows_follow_from_facts() {
     use Property::{ElectionSafety, LogMatching};

@@ -1,4 +1,4 @@
-//! Whether a claim is so: by the event, by what left because of it, and by the servers before and after.
+//! Verifies a sentence's claim against its event, the messages sent, and the servers before and after.
 
 use super::witness::{Past, counted};
 use std::collections::BTreeMap;
@@ -11,12 +11,12 @@ use wavetank::raft::{
 };
 use wavetank::sim::{Action, Content, Endpoint, Event, Server, What, World};
 
-/// An event, with all that may be consulted about it.
+/// An event, with the context needed to verify claims about it.
 pub struct Moment<'a> {
-    /// After the event.
+    /// The world after the event.
     pub world: &'a World,
     pub event: &'a Event,
-    /// The servers before it.
+    /// The servers before the event.
     pub before: &'a BTreeMap<ServerId, Past>,
     /// Those of a candidate's votes that answered a request of an older term.
     pub stale: ServerSet,
@@ -75,7 +75,7 @@ impl Moment<'_> {
     }
 }
 
-/// More than half of the voters, and of those that go where there are some.
+/// Returns whether `of` is a majority of the voters, and in joint consensus also of the old voters.
 fn is_majority(configuration: &Configuration, of: ServerSet) -> bool {
     let enough =
         |voters: ServerSet| 2 * voters.iter().filter(|&id| of.contains(id)).count() > voters.iter().count();
@@ -227,7 +227,7 @@ pub fn wrong_commands(moment: &Moment, said: &Said) -> Vec<String> {
     if is_right { Vec::new() } else { vec![format!("entry {index} was {entry:?}")] }
 }
 
-/// The words name whom and what the claim is about.
+/// Checks that the sentence's text mentions the servers and numbers of its claim.
 fn named(moment: &Moment, claim: &Claim) -> Verdict {
     let (servers, numbers): (Vec<ServerId>, Vec<u64>) = match *claim {
         Claim::Role { server, because, .. } => match because {
@@ -328,7 +328,7 @@ fn vote(moment: &Moment, voter: ServerId, candidate: ServerId, answer: (Term, bo
     })
 }
 
-/// The votes that a candidate has, or had when they were enough.
+/// Verifies a claim about the votes that a candidate has, or had when it won.
 fn votes(moment: &Moment, candidate: ServerId, claim: &Claim) -> Verdict {
     let Claim::Votes { voters, stale, counted: number, majority, pre, .. } = *claim else { return Ok(()) };
     let (before, after) = moment.both(candidate)?;
@@ -402,8 +402,8 @@ fn copies(moment: &Moment, leader: ServerId, index: Index, on: ServerSet, majori
         counted = counted.or(configuration.members());
     }
     let in_memory = !moment.is_on(Rule::LeaderCountsSelfWhenDurable);
-    // A leader that has stepped down by this knows nothing of its followers any more: then it knew what it knew
-    // before, and this answer.
+    // A leader that stepped down in this event has lost its matchIndex, so use the earlier value and this
+    // reply.
     let answers = |id: ServerId| moment.arrived().is_some_and(|message| message.from == id);
     let has = |id: ServerId| match after.progress(id).or(before.progress(id)) {
         Some(progress) => progress.matched >= index || (after.leadership().is_none() && answers(id)),
@@ -443,7 +443,7 @@ fn snapshot(moment: &Moment, server: ServerId, upto: Index, installed: bool) -> 
     so(taken || covers, || "no snapshot is taken, and none takes the log's place".into())
 }
 
-/// What has changed at a server that goes on running, and nothing is claimed about it.
+/// Returns the changes to a running server that no claim mentions.
 pub fn lacks(moment: &Moment, claims: &[Claim]) -> Vec<String> {
     let Some((server, change)) = moment.event.server.zip(moment.event.change.as_ref()) else {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! What the caption says of a situation, held against the world and against what happens next if nobody acts.
+//! Tests that captions about the cluster's situation are true, both now and as predictions of a run without
+//! further actions.
 
 use crate::common::seeds;
 use std::collections::BTreeSet;
@@ -9,7 +10,7 @@ use wavetank::sim::{Action, ClientId, Endpoint, Setup, What, World};
 use wavetank::timeline::Run;
 
 const UNTIL_US: u64 = 8_000_000;
-/// How far ahead a claim is tried: several election timeouts.
+/// How far ahead a prediction is tested: several election timeouts.
 const AHEAD_US: u64 = 1_000_000;
 
 /// Whether `holds` stays true on a copy of the run, until a schedule acts.
@@ -81,7 +82,8 @@ fn is_true(run: &Run, found: Situation, text: &str) -> bool {
     }
 }
 
-/// Tries every situation of a storm at the event at which it begins, when most is still in flight. Returns their kinds.
+/// Checks each situation of a run with faults at its first event, when most messages are still in flight.
+/// Returns the kinds of situations seen.
 fn check(plan: Plan, seed: u64, off: Rules) -> BTreeSet<String> {
     let (setup, actions) = plan.draw(seed, 0, UNTIL_US, off, |_| {});
     let mut run = Run::new(&setup).unwrap();

@@ -1,4 +1,5 @@
-//! Watches a world: keeps the servers as they were before each event, and asks the judge about every claim.
+//! An observer that keeps the servers' states from before each event, and verifies every claim about the
+//! event.
 
 use super::judge::{Moment, judge, lacks, wrong_commands};
 use std::collections::{BTreeMap, VecDeque};
@@ -11,10 +12,10 @@ use wavetank::raft::{
 };
 use wavetank::sim::{Content, Event, Server, Stepped, Watch, What, World};
 
-/// How many events a sentence may look back on.
+/// The number of earlier events that are kept for describing an event.
 const REMEMBERED: usize = 4000;
 
-/// As much of a server as claims are about.
+/// The parts of a server's earlier state that claims refer to.
 #[derive(Clone)]
 pub struct Past {
     pub node: Node,
@@ -28,7 +29,7 @@ pub struct Witness {
     guards: Vec<Guard>,
     trace: VecDeque<Arc<Event>>,
     servers: BTreeMap<ServerId, Past>,
-    /// Who led each term first, and whether it was elected in it.
+    /// Each term's first leader, and whether it was elected in that term.
     leaders: BTreeMap<Term, (ServerId, bool)>,
     /// How often a term had two leaders.
     pub two_leaders: u64,
@@ -100,7 +101,7 @@ impl Watch for Witness {
 }
 
 impl Witness {
-    /// Actions may touch everyone; everything else only the server that it happens to.
+    /// Saves the server states that an event may have changed: all after an action, and otherwise only one.
     fn remember(&mut self, world: &World, event: &Event, stale: ServerSet) {
         let all = matches!(event.what, What::Acted { .. });
         for server in world.servers().iter().filter(|server| all || Some(server.node.id()) == event.server) {
@@ -114,7 +115,7 @@ impl Witness {
         }
     }
 
-    /// What is said of a term that has two leaders: whether each was elected in it.
+    /// For a term with two leaders, verifies the text about whether each was elected in it.
     fn judge_leader(&mut self, world: &World, event: &Event) {
         let Some(server) = event.server.and_then(|id| world.server(id)).filter(|server| server.up) else {
             return;
@@ -148,7 +149,7 @@ impl Witness {
         }
     }
 
-    /// Whose votes for an older term a candidate has counted, after this event.
+    /// Returns the voters whose votes for an older term a candidate has counted, after this event.
     fn stale_now(&self, world: &World, event: &Event, id: ServerId) -> ServerSet {
         let (Some(past), Some(server)) = (self.servers.get(&id), world.server(id)) else {
             return ServerSet::EMPTY;
@@ -178,7 +179,7 @@ impl Witness {
     }
 }
 
-/// What has arrived from another server.
+/// Returns the Raft message that an event delivered, if any.
 fn arrived(event: &Event) -> Option<&Body> {
     match &event.what {
         What::Delivered { content: Content::Raft(message), .. } => Some(&message.body),
@@ -186,7 +187,7 @@ fn arrived(event: &Event) -> Option<&Body> {
     }
 }
 
-/// How many votes, and what the server is.
+/// Returns a server's role, its voters, and the number of votes that it has counted.
 pub fn counted(node: &Node) -> (RoleName, ServerSet, u32) {
     match node.role() {
         Role::Candidate { granted, again, .. } => (RoleName::Candidate, *granted, *again),

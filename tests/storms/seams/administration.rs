@@ -1,16 +1,16 @@
-//! What an administrator is told: refusals are true, a server that is to catch up first becomes no voter before,
-//! and a change that is given up is not given up in silence.
+//! Checks administrative requests: a refusal's reason is true, a new server catches up before it votes, and
+//! an aborted change is reported.
 
 use super::watcher::Sight;
 use wavetank::raft::{Guard, Refused, RoleName, Rule, Timer};
 use wavetank::sim::{Action, Refusal, What};
 
-/// What is wrong with what has happened, in the course of which these decisions were made.
+/// Checks an event and the decisions made in it. Returns a description of the failure, if any.
 pub fn look(sight: Sight, guards: &[Guard]) -> Option<String> {
     untrue_refusal(sight).or_else(|| empty_voter(sight)).or_else(|| silent_end(sight, guards))
 }
 
-/// A server that is said to have no vote has one.
+/// Detects a transfer that was refused because its target is no voter, although it is one.
 fn untrue_refusal(Sight { world, event, .. }: Sight) -> Option<String> {
     let What::Acted { action: Action::Transfer { .. }, refused: Some(Refusal::Declined { server, why }) } =
         &event.what
@@ -23,7 +23,7 @@ fn untrue_refusal(Sight { world, event, .. }: Sight) -> Option<String> {
     votes.then(|| format!("{server} says that {of} has no vote, and it has one in {configuration}"))
 }
 
-/// With catch-up a leader makes a server a voter that was no member before (§6, D4.2.1).
+/// Detects a leader that makes a non-member a voter at once, although catch-up is on (§6, D4.2.1).
 fn empty_voter(Sight { world, event, .. }: Sight) -> Option<String> {
     let change = event.change.as_ref()?;
     let leads = change.before.role == RoleName::Leader && change.after.role == RoleName::Leader;
@@ -33,7 +33,7 @@ fn empty_voter(Sight { world, event, .. }: Sight) -> Option<String> {
     empty.then(|| format!("{new} became voters of {after} without catching up first"))
 }
 
-/// Servers did not catch up in time, so the change is aborted, and nothing says so (D4.2.1: with an error).
+/// Detects a change that was aborted after a slow catch-up without the error that D4.2.1 requires.
 fn silent_end(Sight { world, event, .. }: Sight, guards: &[Guard]) -> Option<String> {
     let What::Fired { timer: Timer::CatchUp } = event.what else { return None };
     let leading = world.server(event.server?)?.node.leadership()?;

@@ -17,8 +17,8 @@ impl Answers {
         unanswered(sight.world).or(self.silent_leader(sight))
     }
 
-    /// A server names a leader from which it has heard nothing for long. A vote that it grants starts its timer
-    /// once more, so it may take two election timeouts.
+    /// Detects a server that redirects clients to a long-silent leader. Granting a vote restarts its timer,
+    /// so two election timeouts are allowed.
     fn silent_leader(&mut self, Sight { world, event, past }: Sight) -> Option<String> {
         let id = event.server?;
         let server = world.server(id)?;
@@ -38,7 +38,7 @@ impl Answers {
     }
 }
 
-/// A client has been waiting for longer than it was to wait, without knowing that the outcome is unknown.
+/// Detects a client that is still waiting after the time at which it should have given up.
 fn unanswered(world: &World) -> Option<String> {
     let options = world.options();
     let patience_us = u64::from(options.client_attempts) * options.client_timeout_us;

@@ -1,12 +1,12 @@
-//! What is done in a storm: how a feature is used, and short faults that any cluster survives. Each is drawn when
-//! its moment has come, since it depends on who leads.
+//! Generates the actions that exercise each feature, and short faults that any cluster survives. They are
+//! sampled only when due, since they depend on the current leader.
 
 use super::features::{DRIFT_PPM, Dice, Feature};
 use wavetank::kv::Op;
 use wavetank::raft::{Body, Change, Configuration, MAX_SERVERS, ReadMode, ServerId, ServerSet};
 use wavetank::sim::{Action, Content, Server, World};
 
-/// Actions, and how many microseconds from now each is done.
+/// Actions, each with its delay from now in microseconds.
 pub type Deeds = Vec<(u64, Action)>;
 
 /// The server that leads the latest term.
@@ -23,7 +23,7 @@ pub fn one(id: ServerId) -> ServerSet {
 struct View {
     leader: ServerId,
     configuration: Configuration,
-    /// All servers that there are.
+    /// All servers, including those outside the configuration.
     all: ServerSet,
     /// The longest election timeout.
     timeout_us: u64,
@@ -50,7 +50,7 @@ impl View {
     }
 }
 
-/// How a feature is used, once.
+/// Returns actions that exercise a feature once.
 pub fn use_of(feature: Feature, world: &World, dice: &mut Dice) -> Deeds {
     let Some(view) = View::of(world) else { return Vec::new() };
     let deeds = match feature {
@@ -64,7 +64,7 @@ pub fn use_of(feature: Feature, world: &World, dice: &mut Dice) -> Deeds {
         Feature::CatchUp => newcomer(&view, dice),
         Feature::Snapshots => Some(snapshot(&view, dice)),
         Feature::Sessions => Some(increments(dice)),
-        // A new leader begins its term with one; and reads wait for one.
+        // A no-op matters when a new leader starts its term, and when reads wait for it.
         Feature::Noop if dice.one_in(2) => Some(vec![(0, Action::StepDown { server: view.leader })]),
         Feature::Noop => Some(reads(world.options().reads, dice)),
         Feature::Pipelining => Some(burst(view.leader, 20, dice)),
@@ -88,7 +88,7 @@ pub fn fault(world: &World, dice: &mut Dice) -> Deeds {
     deeds.unwrap_or_default()
 }
 
-/// A client asks for something.
+/// Returns a random client request.
 pub fn request(reads_only: bool, dice: &mut Dice) -> Action {
     let key = format!("k{}", dice.between(0, 3));
     let op = match dice.between(0, 3) {
@@ -100,7 +100,7 @@ pub fn request(reads_only: bool, dice: &mut Dice) -> Action {
     Action::Submit { op, to: None, mode: None, client: None }
 }
 
-/// Everything that was done to the cluster is undone.
+/// Returns the actions that heal all faults.
 pub fn repair(world: &World) -> Deeds {
     let mut deeds = Vec::new();
     if world.network().any_cut() {
@@ -117,7 +117,7 @@ pub fn repair(world: &World) -> Deeds {
     deeds
 }
 
-/// The messages on their way that ask a server to start an election, lost.
+/// Drops every TimeoutNow that is in flight.
 pub fn lose_timeout_now(world: &World) -> Deeds {
     let asks =
         |content: &Content| matches!(content, Content::Raft(message) if message.body == Body::TimeoutNow);
@@ -127,7 +127,7 @@ pub fn lose_timeout_now(world: &World) -> Deeds {
     names.into_iter().map(|message| (0, Action::Drop { message })).collect()
 }
 
-/// A follower hears nobody, or is heard by nobody as well, and comes back.
+/// Cuts a follower's incoming links, or all of its links, for a while.
 fn lonely_follower(view: &View, dice: &mut Dice) -> Option<Deeds> {
     let follower = view.follower(dice)?;
     let lasts_us = view.timeout_us * dice.between(5, 30) / 10;
@@ -139,7 +139,7 @@ fn lonely_follower(view: &View, dice: &mut Dice) -> Option<Deeds> {
     Some(vec![(0, Action::Partition { groups }), (lasts_us, Action::Heal)])
 }
 
-/// A leader is cut off from everyone, or from all but one.
+/// Cuts the leader off from all other servers, or from all but one.
 fn lonely_leader(view: &View, dice: &mut Dice) -> Option<Deeds> {
     let with = one(view.leader).or(if dice.one_in(2) { one(view.follower(dice)?) } else { ServerSet::EMPTY });
     let lasts_us = view.timeout_us * dice.between(5, 35) / 10;
@@ -162,14 +162,14 @@ fn increments(dice: &mut Dice) -> Deeds {
         .collect()
 }
 
-/// Commands that nobody waits for.
+/// Proposes a burst of commands without a client.
 fn burst(server: ServerId, most: u64, dice: &mut Dice) -> Deeds {
     let command = |n: u64| Op::Submit { text: format!("burst {n}") };
     let count = dice.between(most / 2, most);
     (0..count).map(|n| (dice.ms(0, 30), Action::Propose { server, op: command(n) })).collect()
 }
 
-/// A transfer, most often to a voter that stays.
+/// Transfers leadership, usually to a voter of the new configuration.
 fn transfer(view: &View, dice: &mut Dice) -> Option<Deeds> {
     let voters = if dice.one_in(2) { view.configuration.all_voters() } else { view.configuration.voters };
     let to = view.any(voters.minus(one(view.leader)), dice)?;
@@ -186,7 +186,7 @@ fn change(change: Change) -> Action {
     Action::Change { change, at: None }
 }
 
-/// A server more, a server less, or a voter that becomes a learner for a while.
+/// Adds a server, removes one, or makes a voter a learner for a while.
 fn single_change(view: &View, dice: &mut Dice) -> Deeds {
     let voters = view.configuration.voters;
     let few = voters.len() <= 2;
@@ -204,7 +204,7 @@ fn single_change(view: &View, dice: &mut Dice) -> Deeds {
     }
 }
 
-/// A server that is there and no voter, or else a new one, becomes a voter.
+/// Promotes an existing non-voter, or else a new server, to a voter.
 fn added(view: &View, dice: &mut Dice) -> Deeds {
     match (view.any(view.all.minus(view.configuration.all_voters()), dice), boot(view, 0)) {
         (Some(id), _) if dice.one_in(2) => vec![(0, change(Change::Add(id)))],
@@ -216,7 +216,7 @@ fn added(view: &View, dice: &mut Dice) -> Deeds {
     }
 }
 
-/// Some go, some stay, some come; by itself, or left by hand after a while.
+/// Replaces some voters by joint consensus, which ends automatically or by a later action.
 fn joint_change(view: &View, dice: &mut Dice) -> Deeds {
     let mut deeds: Deeds = (0..dice.between(0, 2)).filter_map(|n| Some((0, boot(view, n as u8)?))).collect();
     let new = deeds.iter().filter_map(|(_, action)| match action {
@@ -240,7 +240,7 @@ fn joint_change(view: &View, dice: &mut Dice) -> Deeds {
     deeds
 }
 
-/// A new server joins, alone or by a joint change. Now and then it is out of reach at first.
+/// Adds a new server by a single or a joint change. Sometimes it is unreachable at first.
 fn newcomer(view: &View, dice: &mut Dice) -> Option<Deeds> {
     let Action::Boot { server } = boot(view, 0)? else { return None };
     let voters = view.configuration.voters.or(one(server));
@@ -257,7 +257,7 @@ fn newcomer(view: &View, dice: &mut Dice) -> Option<Deeds> {
     Some(deeds)
 }
 
-/// The leader gives up what it has applied; perhaps a follower was down meanwhile and needs the snapshot.
+/// Makes the leader compact its log, sometimes while a follower is down and will need the snapshot.
 fn snapshot(view: &View, dice: &mut Dice) -> Deeds {
     let mut deeds = burst(view.leader, 12, dice);
     deeds.push((dice.ms(40, 120), Action::Snapshot { server: view.leader }));

@@ -1,4 +1,4 @@
-//! The fifteen features, the cells of their table, and the options of a storm.
+//! The fifteen features, their combinations, and the options of each test run.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
@@ -6,14 +6,15 @@ use std::fmt;
 use wavetank::raft::{Backtracking, ReadMode, TimerRange};
 use wavetank::sim::{Digest, Link, Options, within};
 
-/// By how much clocks drift at most where they do, in millionths.
+/// The maximum clock drift, in parts per million.
 pub const DRIFT_PPM: i32 = 100_000;
 
-/// A stream of draws: whole numbers of a fixed width only, so that a storm is the same on every machine.
+/// A random generator that uses only fixed-width integers, so that a run is the same on every machine.
 pub struct Dice(Xoshiro256PlusPlus);
 
 impl Dice {
-    /// The dice of that storm of that cell. They depend on the cell's name, so other cells may come and go.
+    /// Seeds a generator from a combination's name and a run's number, so that adding combinations changes no
+    /// other run.
     pub fn of(cell: Cell, storm: u64) -> Dice {
         let mut digest = Digest::default();
         digest.bytes(cell.to_string().as_bytes());
@@ -80,8 +81,8 @@ impl Feature {
         (Feature::Drift, "drift"),
     ];
 
-    /// Switches the option on, with values that are drawn. What is done instead of set stays out of the options,
-    /// but for the drift that leases have to allow for.
+    /// Switches the feature's option on, with random values. Operations set no option, except the drift that
+    /// leases must allow for.
     fn switch_on(self, options: &mut Options, dice: &mut Dice) {
         match self {
             Feature::PreVote => options.pre_vote = true,
@@ -113,7 +114,7 @@ impl Feature {
             Feature::CheckQuorum => options.check_quorum = false,
             Feature::Stickiness => options.stickiness = false,
             Feature::Noop => options.noop = false,
-            // The others are off where no cell asks for them.
+            // The other features are off unless the combination includes them.
             _ => {}
         }
     }
@@ -125,7 +126,7 @@ impl fmt::Display for Feature {
     }
 }
 
-/// Which of the two is on from the start.
+/// Which of the two features is on from the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     Both,
@@ -133,7 +134,7 @@ pub enum Way {
     SecondLater,
 }
 
-/// A cell of the table: two features, and which of them is on from the start.
+/// One test case: two features, and which of them is on from the start.
 #[derive(Clone, Copy, Debug)]
 pub struct Cell {
     first: Feature,
@@ -192,7 +193,7 @@ pub fn options(cell: Cell, dice: &mut Dice) -> (Options, Options) {
         let mut with = late.clone();
         feature.switch_on(&mut with, dice);
         if cell.later() != Some(feature) {
-            // With the same values as later.
+            // Use the same values at the start as after the switch.
             early = merged(feature, &early, &with);
         }
         late = with;
@@ -200,7 +201,7 @@ pub fn options(cell: Cell, dice: &mut Dice) -> (Options, Options) {
     (early, late)
 }
 
-/// `early` with what that feature has set in `with`.
+/// Returns `early` with one feature's options copied from `with`.
 fn merged(feature: Feature, early: &Options, with: &Options) -> Options {
     let mut merged = early.clone();
     match feature {
@@ -223,8 +224,8 @@ fn merged(feature: Feature, early: &Options, with: &Options) -> Options {
     merged
 }
 
-/// Timings, network, disks and clients, and those options of which the table is not about in this cell. The three
-/// that keep a leader are on in five of eight storms.
+/// Samples timings, network, disks, clients, and the options that this combination does not test. PreVote,
+/// CheckQuorum and stickiness are on in five of eight runs.
 fn outside_of_the_pair(cell: Cell, dice: &mut Dice) -> Options {
     let (election, heartbeat_us) =
         dice.pick(&[(ms(100, 200), 30_000), (ms(100, 200), 25_000), (ms(150, 300), 50_000)]);
@@ -243,7 +244,7 @@ fn outside_of_the_pair(cell: Cell, dice: &mut Dice) -> Options {
         noop: !dice.one_in(4),
         pre_vote: any(dice),
         check_quorum: any(dice),
-        // A lease is worth nothing without it.
+        // Leases are unsafe without stickiness.
         stickiness: any(dice) || cell.has(Feature::Lease),
         window: dice.pick(&[0, 0, 0, 8]),
         drift_ppm: if cell.has(Feature::Drift) { DRIFT_PPM as u32 } else { 0 },

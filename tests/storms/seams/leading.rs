@@ -1,5 +1,5 @@
-//! Leaders: one that is heard keeps leading, one that is not heard steps down, and where there is none there soon
-//! is one.
+//! Checks leadership: a leader in contact with a majority stays, one without contact steps down, and a
+//! missing leader is soon replaced.
 
 use super::watcher::{Past, Sight, active_set, is_calm, is_led};
 use std::collections::BTreeMap;
@@ -8,48 +8,47 @@ use wavetank::raft::{
 };
 use wavetank::sim::{Action, Content, Event, What, World};
 
-/// The leaders of the moment, each in its own opinion.
+/// Tracks every server that believes that it is the leader.
 #[derive(Default)]
 pub struct Reigns {
     reigns: BTreeMap<ServerId, Reign>,
     /// Since when PreVote, CheckQuorum and stickiness have all been on.
     kept_since_us: Option<u64>,
-    /// How many leaders were heard for long enough, of those that are over.
+    /// The number of past leaders that had contact with a majority for long enough to be checked.
     held: u64,
 }
 
-/// A server that leads, what it has heard, and since when it has had every reason to keep leading.
+/// One leader's term of office, and its contact with the other servers.
 struct Reign {
     term: Term,
-    /// The configuration that it goes by.
+    /// The leader's current configuration.
     configuration: Configuration,
-    /// When the last answer left that has come from each server.
+    /// For each server, the send time of its last reply that arrived.
     answered_us: [Option<u64>; MAX_SERVERS as usize],
     /// When each server became a voter.
     joined_us: [u64; MAX_SERVERS as usize],
-    /// Whether it was asked to hand over.
+    /// Whether the leader was asked to transfer its leadership.
     hands_over: bool,
-    /// Since when it has been heard in every election timeout.
+    /// Since when a majority has replied within every election timeout.
     heard_since_us: Option<u64>,
-    /// Since when it has had to check its quorum, and whom it has heard since then; until the first check is over.
+    /// Until the first quorum check is over: when its period began, and which servers have replied since.
     checks: Option<(u64, ServerSet)>,
-    /// Whether that is over, or the leader was paused, or its configuration has changed meanwhile.
+    /// Whether the first quorum check is over, or is void after a pause or a membership change.
     checked: bool,
-    /// Since when it has had to append a no-op, if it has nothing of its own term.
+    /// Since when the leader has owed a no-op, if it has no entry of its own term.
     noop_since_us: Option<u64>,
-    /// Whether it is counted among the leaders that were heard.
+    /// Whether this leader counts as a case in which the premise held.
     counted: bool,
 }
 
 impl Reign {
-    /// Whom it has heard lately: whose answers left within an election timeout, and voters that have only just
-    /// joined and could not answer yet.
+    /// Returns the voters that replied within `window_us`, or that joined too recently to reply.
     fn heard(&self, id: ServerId, now_us: u64, window_us: u64, past: &Past) -> ServerSet {
         let voters = self.configuration.all_voters();
         let heard = voters.iter().filter(|&voter| {
             let slot = voter.slot();
             let joins = now_us - self.joined_us[slot] < window_us / 2 && self.joined_us[slot] > 0;
-            // Whoever has crashed meanwhile knows nothing of what it heard before.
+            // A reply from before a crash does not count, since its sender has forgotten the leader.
             let answers = |at_us: u64| at_us >= past.up_since_us[slot] && at_us + window_us > now_us;
             voter == id || joins || self.answered_us[slot].is_some_and(answers)
         });
@@ -62,7 +61,8 @@ impl Reigns {
         self.held + self.reigns.values().filter(|reign| reign.counted).count() as u64
     }
 
-    /// Looks at what has happened. What the past tells is how it was before.
+    /// Checks an event, and returns a description of the failure, if any. The history must not include the
+    /// event yet.
     pub fn look(&mut self, sight: Sight) -> Option<String> {
         let (world, event) = (sight.world, sight.event);
         let options = world.options();
@@ -78,7 +78,7 @@ impl Reigns {
         told.or_else(|| self.unheard(sight)).or(empty)
     }
 
-    /// Whether this leader still has every reason to keep leading, as it was before the event.
+    /// Checks whether the conditions under which this leader must stay still held before the event.
     fn keep(
         id: ServerId,
         reign: &mut Reign,
@@ -99,7 +99,7 @@ impl Reigns {
         reign.counted |= long;
     }
 
-    /// A leader leads no more. Should it?
+    /// Detects a leader that has stepped down although it should have stayed.
     fn ended(&mut self, Sight { world, event, past }: Sight) -> Option<String> {
         let id = event.server?;
         let change = event.change.as_ref()?;
@@ -113,7 +113,7 @@ impl Reigns {
         let leaves = !change.after.configuration.all_voters().contains(id);
         let since_us = reign.heard_since_us?;
         let settled_us = since_us + window_us(world, past) + past.round_trip_us(world.options());
-        // A term that was there before is no fault of these options.
+        // The options cannot protect against a higher term that already existed.
         let term = change.after.term;
         let old = term > reign.term && past.terms.get(&term).is_some_and(|&at_us| at_us < settled_us);
         if by_hand || leaves || old || event.at_us < settled_us {
@@ -129,7 +129,7 @@ impl Reigns {
         ))
     }
 
-    /// A leader hears an answer to a request of its own term.
+    /// Records a reply to a request of the leader's own term.
     fn hear(&mut self, event: &Event) {
         let What::Delivered { message, content: Content::Raft(Message { from, to, body, .. }) } = &event.what
         else {
@@ -147,7 +147,7 @@ impl Reigns {
         }
     }
 
-    /// A server leads now, or goes by another configuration, or was asked to hand over.
+    /// Records a new leader, a change of its configuration, or a request to transfer.
     fn note_change(&mut self, Sight { world, event, .. }: Sight) {
         let Some(server) = event.server.and_then(|id| world.server(id)) else { return };
         let (id, configuration) = (server.node.id(), *server.node.configuration());
@@ -183,7 +183,7 @@ impl Reigns {
         let within_us =
             past.by_slowest_us(options.heartbeat_us + options.election.max_us) + past.round_trip_us(options);
         for (&id, reign) in &mut self.reigns {
-            // What it heard before a pause still counts in the check after it.
+            // Replies from before a pause still count in the quorum check after it.
             reign.checked |= !up.contains(id);
             let Some((since_us, mut heard)) = reign.checks.filter(|_| options.check_quorum) else {
                 reign.checks = options.check_quorum.then_some((event.at_us, ServerSet::EMPTY));
@@ -223,17 +223,17 @@ impl Reigns {
     }
 }
 
-/// As long as that a server that has answered withholds its vote, by any clock: the shortest election timeout,
-/// less what it may take until its answer is written and leaves.
+/// Returns for how long after a reply a server surely withholds its vote, on any clock: the shortest election
+/// timeout, minus the time until the reply is sent.
 fn window_us(world: &World, past: &Past) -> u64 {
     let options = world.options();
     past.by_fastest_us(options.election.min_us).saturating_sub(5 * options.fsync.max_us + 1000)
 }
 
-/// Whether there is a leader, where there could be one.
+/// Checks that a leader is elected in time whenever an election is possible.
 #[derive(Default)]
 pub struct Led {
-    /// Since when there has been none, with nothing in the way of an election.
+    /// Since when there has been no leader, although nothing prevents an election.
     unled_since_us: Option<u64>,
     pub held: u64,
 }
@@ -257,7 +257,7 @@ impl Led {
         if now_us > since_us + 5 * timeout_us + slack_us {
             return Some(format!("no server leads since {} ms, five election timeouts", since_us / 1000));
         }
-        // After a transfer it takes less, unless votes are split.
+        // The deadline is shorter after a transfer, unless votes are split.
         let after_transfer = handed_us.is_some_and(|at_us| (at_us..=at_us + timeout_us).contains(&since_us));
         let from_us = since_us.max(past.split_us);
         (after_transfer && now_us > from_us + 2 * timeout_us + slack_us).then(|| {

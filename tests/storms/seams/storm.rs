@@ -1,4 +1,5 @@
-//! One storm: a cluster, its options, and what is done to it, all from the name of the cell and a number.
+//! One test run of a feature combination. The combination's name and the run's number determine its options
+//! and actions.
 
 use super::deeds::{self, Deeds};
 use super::features::{Cell, Dice, Feature, options};
@@ -7,20 +8,20 @@ use std::collections::BTreeMap;
 use wavetank::sim::{Action, Options, Setup, World};
 use wavetank::timeline::{Recording, Stamped, Start, moment};
 
-/// Trouble begins when there has been time for a first leader, and ends here.
+/// The period of faults and operations. It starts after there has been time to elect a leader.
 const TROUBLE_US: (u64, u64) = (600_000, 3_000_000);
-/// How long the cluster is then left alone: long enough for five election timeouts, and now and then for all
-/// that the checker promises.
+/// How long the cluster runs undisturbed afterwards: five election timeouts, and sometimes long enough for
+/// all of the checker's deadlines.
 const PEACE_US: [u64; 4] = [2_500_000, 2_500_000, 2_500_000, 7_000_000];
 
-/// What a storm has told.
+/// The result of one test run.
 pub struct Told {
     pub held: Held,
-    /// What went wrong first, with where its recording is.
+    /// The first failure, with the path of its recording.
     pub wrong: Option<String>,
 }
 
-/// Something that is planned.
+/// A step that is scheduled in a test run.
 enum Step {
     Act(Action),
     Use(Feature),
@@ -30,7 +31,7 @@ enum Step {
     Repair,
 }
 
-/// What is planned, in the order in which it is done.
+/// The scheduled steps, in order of time.
 #[derive(Default)]
 struct Agenda {
     steps: BTreeMap<(u64, u32), Step>,
@@ -45,19 +46,19 @@ impl Agenda {
 
     fn add_deeds(&mut self, now_us: u64, deeds: Deeds) {
         for (in_us, action) in deeds {
-            // What begins in the trouble ends with it.
+            // No fault may last beyond the period of faults.
             let at_us = (now_us + in_us).min(TROUBLE_US.1.max(now_us));
             self.add(at_us, Step::Act(action));
         }
     }
 }
 
-/// Lets that storm happen.
+/// Simulates and checks one run of a combination.
 pub fn weather(cell: Cell, storm: u64) -> Told {
     let dice = &mut Dice::of(cell, storm);
     let (mut early, mut late) = options(cell, dice);
     let servers = dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 7]);
-    // In some storms nothing is written, so that a leader may have nothing of its own term.
+    // Some runs have no writes, so that a leader may lack an entry of its own term.
     let reads_only = dice.one_in(4);
     if reads_only {
         (early.workload_every_us, late.workload_every_us) = (0, 0);
@@ -75,7 +76,7 @@ pub fn weather(cell: Cell, storm: u64) -> Told {
         match step {
             Step::Act(action) => {
                 actions.push(Stamped { when: moment(&world), action: action.clone() });
-                // What can't be done is an event that says so.
+                // A refused action is recorded as an event, so the result can be ignored.
                 let _ = world.act(&action, &mut watcher);
             }
             Step::Use(feature) => agenda.add_deeds(now_us, deeds::use_of(feature, &world, dice)),
@@ -97,7 +98,7 @@ pub fn weather(cell: Cell, storm: u64) -> Told {
     Told { held: watcher.held(), wrong }
 }
 
-/// What is done when. At each encounter both features are used at nearly the same moment.
+/// Schedules a run, in which both features are repeatedly exercised at nearly the same moment.
 fn agenda(cell: Cell, late: Options, end_us: u64, dice: &mut Dice) -> Agenda {
     let (from_us, to_us) = TROUBLE_US;
     let mut agenda = Agenda::default();
@@ -113,7 +114,7 @@ fn agenda(cell: Cell, late: Options, end_us: u64, dice: &mut Dice) -> Agenda {
             let apart_ms = dice.pick(&[0, 0, 5, 30, 100, 300]);
             let early_us = dice.between(0, 60_000);
             let at_us = match switch_us {
-                // The other one is in use when this one is switched on.
+                // The other feature should be in use when this one is switched on.
                 Some(switch_us) if cell.later() == Some(feature) => switch_us.max(at_us),
                 Some(switch_us) if switch_us == at_us => at_us - early_us,
                 _ => at_us,
@@ -121,7 +122,7 @@ fn agenda(cell: Cell, late: Options, end_us: u64, dice: &mut Dice) -> Agenda {
             let at_us = at_us + dice.between(0, apart_ms * 1000);
             agenda.add(at_us, Step::Use(feature));
             if feature == Feature::Transfer && dice.one_in(4) {
-                // As soon as it has left.
+                // Drop the TimeoutNow just after it is sent.
                 agenda.add(at_us + 1, Step::LoseTimeoutNow);
             }
         }
@@ -136,7 +137,7 @@ fn agenda(cell: Cell, late: Options, end_us: u64, dice: &mut Dice) -> Agenda {
     agenda
 }
 
-/// Where the recording of a storm was left, so that it can be opened.
+/// Saves the recording of a failed run, and returns a text with its path.
 fn kept(cell: Cell, storm: u64, recording: &Recording) -> String {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
     let name: String = cell.to_string().replace(" × ", "-").chars().map(plain).collect();

@@ -1,4 +1,4 @@
-//! Transfers of leadership (D3.10): where nothing disturbs one it ends with the other server leading.
+//! Checks that an undisturbed leadership transfer (D3.10) ends with its target as the leader.
 
 use super::watcher::{Past, Sight, active, active_set, is_calm};
 use wavetank::raft::{Body, RoleName, ServerId, Term, Timer, quorum};
@@ -6,7 +6,7 @@ use wavetank::sim::{Action, Content, DropReason, Event, Options, Server, What, W
 
 #[derive(Default)]
 pub struct Transfers {
-    /// When one was accepted last.
+    /// When the last transfer was accepted.
     pub accepted_us: Option<u64>,
     under_way: Option<Handover>,
     pub held: u64,
@@ -18,7 +18,7 @@ struct Handover {
     to: ServerId,
     term: Term,
     accepted_us: u64,
-    /// When the other server was caught up, and asked to start an election.
+    /// When the target had caught up and was sent TimeoutNow.
     asked_us: Option<u64>,
     /// Whether a request to start an election was lost: it is repeated with the next heartbeat (§5.1).
     lost: bool,
@@ -57,7 +57,7 @@ impl Transfers {
     }
 }
 
-/// From the request to start an election to a leader, at most: three messages and what is written on the way.
+/// Returns the time allowed from TimeoutNow to a new leader: three messages and their disk writes.
 fn within_us(options: &Options, past: &Past, lost: bool) -> u64 {
     let again_us = past.by_slowest_us(options.heartbeat_us) + options.link.latency.max_us;
     3 * options.link.latency.max_us + 10 * options.fsync.max_us + 1000 + if lost { again_us } else { 0 }
@@ -85,8 +85,8 @@ impl Handover {
                 .is_some_and(|change| change.after.role == RoleName::Leader && change.after.term > self.term)
     }
 
-    /// Whether the premise may yet come to hold: the other server is being caught up. If that is done by now, it
-    /// was asked to start an election.
+    /// Returns whether the transfer can still be checked while its target catches up, and records when
+    /// TimeoutNow is sent.
     fn waits(&mut self, world: &World, event: &Event, past: &Past) -> bool {
         let leader = world.server(self.from).and_then(|server| server.node.leadership());
         let Some(transfer) = leader.and_then(|leading| leading.transfer) else { return false };
@@ -98,14 +98,14 @@ impl Handover {
         event.at_us < self.accepted_us + patience_us && is_calm(world)
     }
 
-    /// Whether the premise still holds.
+    /// Returns whether the transfer is still undisturbed, and so must succeed.
     fn goes_on(&mut self, world: &World, event: &Event, past: &Past) -> bool {
         if self.asked_us.is_none() {
             return self.waits(world, event, past);
         }
         let leader = world.server(self.from).and_then(|server| server.node.leadership());
         if leader.is_some_and(|leading| leading.transfer.is_none()) {
-            // It has given the transfer up, since the other server was caught up too late.
+            // The leader has aborted the transfer, since the target caught up too late.
             return false;
         }
         let up = active_set(world);

@@ -1,4 +1,5 @@
-//! One that looks on at a storm: the checker, and the observers of what has to hold at the seams.
+//! The observer of a test run, which combines Raft's checker with the checks on leaders, transfers and
+//! clients.
 
 use super::administration;
 use super::answers::Answers;
@@ -9,10 +10,10 @@ use wavetank::check::{Checker, Property, Violation};
 use wavetank::raft::{Guard, MAX_SERVERS, Observer, RoleName, ServerSet, Term, quorum};
 use wavetank::sim::{Action, Event, Options, Server, Stepped, Watch, What, World};
 
-/// How often a premise held.
+/// How often each check's premise held, which shows that the check was not vacuous.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Held {
-    /// Leaders that were heard for a while, with the three options that keep a leader.
+    /// Leaders that had lasting contact with a majority, with PreVote, CheckQuorum and stickiness on.
     pub reigns: u64,
     /// Times without a leader, while a majority was up and connected.
     pub unled: u64,
@@ -38,24 +39,23 @@ impl fmt::Display for Held {
     }
 }
 
-/// Something happened: the event, and the world after it.
+/// An event, with the world after it and the run's history.
 #[derive(Clone, Copy)]
 pub struct Sight<'a> {
     pub world: &'a World,
     pub event: &'a Event,
-    /// What is known of the run so far.
     pub past: &'a Past,
 }
 
-/// What more than one observer needs to know of the past.
+/// The facts about earlier events that several checks need.
 pub struct Past {
     /// Since when a server has been running without a crash.
     pub up_since_us: [u64; MAX_SERVERS as usize],
-    /// Until when a server was paused last.
+    /// When each server last resumed from a pause.
     pub resumed_us: [u64; MAX_SERVERS as usize],
-    /// Who started elections in which term.
+    /// The candidates of each term.
     pub candidates: std::collections::BTreeMap<Term, ServerSet>,
-    /// When some server first came to a term.
+    /// When each term was first reached by a server.
     pub terms: std::collections::BTreeMap<Term, u64>,
     /// When several servers were last candidates of one term.
     pub split_us: u64,
@@ -100,23 +100,23 @@ impl Past {
         }
     }
 
-    /// What a length is by the slowest clock.
+    /// Returns the real length of a duration that the slowest clock measures.
     pub fn by_slowest_us(&self, length_us: u64) -> u64 {
         length_us * 1_000_000 / (1_000_000 - self.drift_ppm)
     }
 
-    /// What a length is by the fastest clock.
+    /// Returns the real length of a duration that the fastest clock measures.
     pub fn by_fastest_us(&self, length_us: u64) -> u64 {
         length_us * 1_000_000 / (1_000_000 + self.drift_ppm)
     }
 
-    /// How long a message and its answer take at most, each written to a disk that has other things to write.
+    /// Returns the longest time for a request and its reply, including writes to busy disks.
     pub fn round_trip_us(&self, options: &Options) -> u64 {
         2 * options.link.latency.max_us + 6 * options.fsync.max_us
     }
 }
 
-/// Those that run and are not paused.
+/// Returns the servers that are running and not paused.
 pub fn active(world: &World) -> impl Iterator<Item = &Server> {
     world.servers().iter().filter(|server| server.is_active())
 }
@@ -125,9 +125,8 @@ pub fn active_set(world: &World) -> ServerSet {
     active(world).map(|server| server.node.id()).collect()
 }
 
-/// Whether nothing is in the way of an election, or of a transfer: no link is cut, a majority of each
-/// configuration that some server goes by is up, and no server that was removed disturbs the others, because the
-/// options are there that prevent it or because there is none.
+/// Returns whether nothing prevents an election or a transfer: no link is cut, a majority of every
+/// configuration in use is up, and no removed server can disrupt the others.
 pub fn is_calm(world: &World) -> bool {
     let up = active_set(world);
     let options = world.options();
@@ -167,7 +166,7 @@ pub struct Watcher {
     led: Led,
     transfers: Transfers,
     answers: Answers,
-    /// What was decided in the course of the event under way.
+    /// The rules' decisions during the current event.
     guards: Vec<Guard>,
     wrong: Option<String>,
 }
@@ -186,7 +185,7 @@ impl Watcher {
         }
     }
 
-    /// What went wrong first.
+    /// Returns the first failure, if any.
     pub fn wrong(&self) -> Option<&str> {
         self.wrong.as_deref()
     }
@@ -215,7 +214,7 @@ impl Watch for Watcher {
     fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
         self.checker.look(world, step);
         let event = &event.expect("one who watches is told");
-        // The terms before this event are what a reign is judged by.
+        // Check leaders before updating the history, since that check needs the terms from before this event.
         let before = Sight { world, event, past: &self.past };
         let mut wrong = self.reigns.look(before);
         self.past.note(world, event);
@@ -224,7 +223,7 @@ impl Watch for Watcher {
         wrong = wrong.or(self.led.look(sight, self.transfers.accepted_us));
         wrong = wrong.or_else(|| administration::look(sight, &self.guards));
         self.guards.clear();
-        // Clients whose sessions are shorter than their turns end each other's, and are promised nothing (D6.3).
+        // With very short sessions, clients expire each other's, so their progress is not guaranteed (D6.3).
         let options = world.options();
         let turns = 2 * world.clients().len() as u32;
         let livelock = options.sessions && (1..turns).contains(&options.session_life);
