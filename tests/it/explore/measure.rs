@@ -44,6 +44,8 @@ fn a_commit_takes_two_round_trips_and_the_disks_that_it_waits_for() {
             ("servers=3", 4, 1),
             ("servers=9 down=4", 4, 1),
             ("window=8", 4, 1),
+            // Opening the session counts neither towards the time nor towards its limit.
+            ("sessions=yes limit=100", 4, 1),
             ("writeBeforeSend=yes", 4, 2),
         ] {
             let results = measure(&format!("commit latency={latency_ms} fsync={disk_ms} trials=40 {more}"));
@@ -57,7 +59,7 @@ fn a_commit_takes_two_round_trips_and_the_disks_that_it_waits_for() {
     }
 }
 
-/// All events of a recording that has been through its file format.
+/// Writes a trial's recording as JSON, reads and replays it, and returns all events and the run.
 fn replay(trial: &TrialRun) -> (Vec<Event>, Run) {
     let run = Run::replay(&Recording::from_json(&trial.recording.to_json()).unwrap()).unwrap();
     assert_eq!(run.events().len() as u64, run.world().events());
@@ -149,6 +151,44 @@ fn a_trial_ends_at_its_limit_of_events_and_is_counted() {
     assert_eq!(run.world().events(), TRIAL_EVENTS_MAX);
     assert_eq!(results.curves()[0].distribution().unfinished(), 1);
     assert!(results.to_csv().ends_with("servers=5,1,false,\n") && results.to_svg().contains(">unfinished<"));
+}
+
+#[test]
+fn the_limit_of_events_is_named_only_if_it_stopped_a_trial() {
+    for (words, advice) in [
+        ("availability within=10 latency=1 fault=none", Some("Lower “duration”, or raise “within”.")),
+        (
+            "failover timers=fresh election=1 latency=1 limit=600000",
+            Some("Lower “limit”, or use longer timeouts."),
+        ),
+        ("failover timers=fresh election=1 latency=1 limit=100", None),
+    ] {
+        let results = measure(&format!("{words} trials=1"));
+        assert_eq!(results.curves()[0].values(), [None], "{words}");
+
+        let finding = results.finding().unwrap().to_string();
+        assert_eq!(finding.split("limit of 200,000 events per run. ").nth(1), advice, "{finding}");
+        // The page receives only the values from its worker.
+        assert_eq!(results.reused_for(results.experiment().clone()), results);
+    }
+}
+
+#[test]
+fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
+    for (words, expected) in [
+        ("availability vary=timeout=50,150", &["600 ms"][..]),
+        ("availability clientTimeout=100", &["100 ms"]),
+        ("commit vary=loss=0,5", &["600 ms"]),
+        ("availability vary=clientTimeout=100,200", &[]),
+        ("availability fault=none", &[]),
+        ("commit", &[]),
+        ("failover loss=5", &[]),
+    ] {
+        let conditions = Results::new(parse(words)).conditions();
+        let named: Vec<&str> =
+            conditions.split(" · ").filter_map(|it| it.strip_prefix("client timeout ")).collect();
+        assert_eq!(named, expected, "{words}");
+    }
 }
 
 #[test]

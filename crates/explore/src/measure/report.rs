@@ -1,14 +1,16 @@
-//! Results in words, and as CSV.
+//! Formats the results of an experiment as sentences and as CSV.
 
 use super::distribution::{Distribution, Statistic};
 use super::metric::Metric;
+use super::parameter::TrialParameter;
 use super::results::{Curve, Results};
-use super::setting::{is_same_parameter, name_parameter};
-use crate::i18n::{Said, say};
+use super::setting::TrialSetting;
+use super::trial::TRIAL_EVENTS_MAX;
+use crate::i18n::{Said, all, say};
 use std::fmt::Write as _;
 
 impl Metric {
-    /// A trial's value with its unit, or that it did not finish.
+    /// Formats a trial's value with its unit, or says that the trial did not finish.
     #[must_use]
     pub fn describe(self, value: Option<u32>) -> Said {
         value.map_or_else(|| say!("measure-unfinished"), |value| self.rounded(value))
@@ -16,7 +18,7 @@ impl Metric {
 }
 
 impl Results {
-    /// What is measured, and what is compared.
+    /// Returns a title that names the metric and the compared parameter.
     #[must_use]
     pub fn title(&self) -> Said {
         let experiment = self.experiment();
@@ -24,25 +26,33 @@ impl Results {
         let is_fresh = experiment.settings().iter().all(|setting| setting.has_fresh_timers);
         let metric = if is_fresh { "election" } else { experiment.metric().name() };
         let within = match experiment.compared() {
-            "within" => say!("measure-deadline"),
-            _ => setting.label("within"),
+            TrialParameter::Within => say!("measure-deadline"),
+            _ => setting.label(TrialParameter::Within),
         };
+
         let what = say!("measure-title", metric, within);
         match self.curves().len() {
             1 => what,
-            _ => say!("measure-title-by", what, compared = name_parameter(experiment.compared())),
+            _ => say!("measure-title-by", what, compared = experiment.compared().describe()),
         }
     }
 
-    /// What all settings share, and the number of trials.
+    /// Returns a line with the notable parameters that all settings share, and the number of trials.
     #[must_use]
     pub fn conditions(&self) -> String {
         let experiment = self.experiment();
         let setting = &experiment.settings()[0];
-        let shared =
-            setting.list_notable().into_iter().filter(|name| !is_same_parameter(name, experiment.compared()));
-        let conditions =
-            shared.map(|name| say!("measure-condition", name, label = setting.label(name)).into());
+        let mut notable = setting.list_notable();
+        if experiment.settings().iter().any(TrialSetting::can_lose_writes)
+            && !notable.contains(&TrialParameter::CLIENT_TIMEOUT)
+        {
+            notable.push(TrialParameter::CLIENT_TIMEOUT);
+        }
+
+        let shared = notable.into_iter().filter(|parameter| !parameter.is_same_as(experiment.compared()));
+        let conditions = shared.map(|parameter| {
+            say!("measure-condition", name = parameter.name(), label = setting.label(parameter)).into()
+        });
         let trials = say!("measure-trials-each", trials = experiment.trials()).into();
         conditions.chain([trials]).collect::<Vec<String>>().join(" · ")
     }
@@ -50,30 +60,49 @@ impl Results {
     /// The slider's parameter and its value.
     #[must_use]
     pub fn slider_label(&self) -> Option<[Said; 2]> {
-        let name = self.experiment().slider()?.name;
-        Some([name_parameter(name), self.experiment().settings().last()?.label(name)])
+        let parameter = self.experiment().slider()?.parameter;
+        Some([parameter.describe(), self.experiment().settings().last()?.label(parameter)])
     }
 
-    /// One sentence about the 99th percentiles: that of the slider's curve or the best one, and the one farthest from it.
+    /// Returns a sentence that compares two 99th percentiles: that of the slider's curve, or else of the best
+    /// one, with that of the worst curve. If the slider's curve is the worst, it is compared with the best.
+    ///
+    /// A second sentence names the settings in which the limit of events stopped a trial.
     #[must_use]
     pub fn finding(&self) -> Option<Said> {
+        let finding = self.compare_percentiles()?;
+        let stopped = self.curves().iter().filter(|curve| curve.reached_event_limit == Some(true));
+        let labels: Vec<String> = stopped.map(|curve| curve.label().into()).collect();
+        if labels.is_empty() {
+            return Some(finding);
+        }
+
+        let metric = self.experiment().metric().name();
+        Some(say!("measure-event-limit", finding, labels = all(labels), most = TRIAL_EVENTS_MAX, metric))
+    }
+
+    fn compare_percentiles(&self) -> Option<Said> {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
         let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
+
         let badness = |it: &Distribution| it.badness(Statistic::P99);
         let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
         let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
         let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
         let subject = own.unwrap_or(best);
         let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
+
         let metric = self.experiment().metric();
         let clause = |(_, curve, distribution): &(usize, &Curve, Distribution), is_short: bool| {
-            let (label, trials) = (curve.label(), distribution.count());
+            let label = curve.label();
+            let trials = distribution.count();
             match distribution.value(Statistic::P99).map(|value| metric.rounded(value)) {
                 Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
                 Some(value) => say!("measure-p99", label, metric = metric.name(), value),
                 None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
             }
         };
+
         let first = clause(subject, false);
         Some(match other.0 == subject.0 {
             true => say!("measure-finding", first),
@@ -84,10 +113,11 @@ impl Results {
         })
     }
 
-    /// A curve's trial of some rank: its setting, its value, and how it compares.
+    /// Describes one trial: its setting, value, rank and seed.
     #[must_use]
     pub fn describe(&self, curve: usize, distribution: &Distribution, rank: usize) -> Option<Said> {
-        let (result, experiment) = (distribution.get(rank)?, self.experiment());
+        let result = distribution.get(rank)?;
+        let experiment = self.experiment();
         Some(say!(
             "measure-point",
             label = self.curves().get(curve)?.label(),
@@ -99,13 +129,14 @@ impl Results {
         ))
     }
 
-    /// A line for each trial. The value of an unfinished one is empty.
+    /// Returns CSV with a line for each trial. The value of an unfinished trial is empty.
     #[must_use]
     pub fn to_csv(&self) -> String {
-        let (experiment, metric) = (self.experiment(), self.experiment().metric());
+        let experiment = self.experiment();
+        let metric = self.experiment().metric();
         let mut csv = format!("setting,seed,finished,{}_{}\n", metric.name(), metric.unit());
         for curve in self.curves() {
-            // It is written from the parsed setting, and so needs no quotes.
+            // The name is generated from the parsed setting, so it needs no CSV quoting.
             let name = curve.name();
             for (trial, value) in (0..).zip(curve.values()) {
                 let text = value.map(|value| metric.exact(value)).unwrap_or_default();

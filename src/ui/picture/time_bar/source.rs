@@ -4,16 +4,16 @@ use crate::raft::Term;
 use crate::timeline::tape::{Class, MarkKind};
 use crate::ui::tank::Tank;
 
-/// The most terms that get their colour.
+/// The number of latest terms that are coloured.
 const TERMS_MAX: usize = 40;
 
-/// What the bar shows.
+/// The data from which the time bar is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// How many events have happened at the moment, and how many are known.
+    /// The number of events up to the current moment, and the number of all known events.
     pub events: u64,
     pub known: u64,
-    /// The time, unless it is passing.
+    /// The current time, or `None` during playback.
     pub paused_us: Option<u64>,
     /// After how many events each leader was elected, and in which term.
     pub leaders: Vec<(u64, Term)>,
@@ -21,7 +21,8 @@ pub struct Bar {
 
 pub fn bar(tank: &Tank) -> Bar {
     tank.look(|timeline| {
-        let (world, marks) = (timeline.run().world(), timeline.tape().marks(Class::Leader));
+        let world = timeline.run().world();
+        let marks = timeline.tape().marks(Class::Leader);
         let leaders = marks.from(marks.len().saturating_sub(TERMS_MAX)).filter_map(|mark| match mark.what {
             MarkKind::Leader { term, .. } => Some((mark.after, term)),
             _ => None,

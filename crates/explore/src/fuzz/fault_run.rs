@@ -1,0 +1,219 @@
+//! One run with random faults: injects a plan from [`chaos`] into a world, perturbs messages, and finally
+//! heals the cluster.
+
+use crate::check::Checker;
+use crate::kv::Op;
+use crate::raft::{Observer, Rules, ServerSet};
+use crate::sim::chaos::{self, Calm, Hand};
+use crate::sim::{Action, Options, Seed, Setup, Watch, World};
+use crate::timeline::{ACTIONS_MAX, Stamped, moment};
+use serde::{Deserialize, Serialize};
+
+/// The default time during which faults are injected, in microseconds: a minute.
+pub const STORM_US: u64 = 60_000_000;
+
+/// How long a run continues after the faults are healed, in microseconds. It is long enough to check more
+/// than once that the healed servers elect a leader in time.
+pub const ENDING_US: u64 = 20_000_000;
+
+/// The adversary stops after this many actions, which leaves room in the recording for the planned faults.
+const BY_HAND_MAX: usize = ACTIONS_MAX / 2;
+
+/// When the first client request follows the healing, and the time between requests, in microseconds.
+const FIRST_REQUEST_US: u64 = 1_000_000;
+const REQUEST_INTERVAL_US: usize = 6_000_000;
+
+/// A cluster's setup, and the planned actions with their times in microseconds, in order.
+pub type Script = (Setup, Vec<(u64, Action)>);
+
+/// Which kinds of faults and features a fuzzed run uses.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Plan {
+    /// The faults that basic Raft (Figure 2) must survive ([`chaos::plan`]).
+    #[default]
+    Figure2,
+    /// Those faults, and all extensions of the dissertation ([`chaos::plan_of_all`]).
+    All,
+}
+
+impl Plan {
+    /// Samples the setup and the faults for `seed`, with the rules in `off` switched off. If `servers` is 0,
+    /// the cluster's size is random. `adjust` can override the options, both at the start and in each action
+    /// that changes them.
+    #[must_use]
+    pub fn draw(
+        self,
+        seed: u64,
+        servers: u8,
+        until_us: u64,
+        off: Rules,
+        adjust: impl Fn(&mut Options),
+    ) -> Script {
+        let (mut setup, mut actions) = match self {
+            Plan::Figure2 => chaos::plan(Seed(seed), servers, until_us),
+            Plan::All => chaos::plan_of_all(Seed(seed), servers, until_us),
+        };
+
+        setup.rules_off = off;
+        adjust(&mut setup.options);
+        for (_, action) in &mut actions {
+            if let Action::SetOptions { options } = action {
+                adjust(options);
+            }
+        }
+        (setup, actions)
+    }
+}
+
+/// Which servers are healed when fault injection ends.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Ending {
+    /// The seed chooses between `Healed` and `Majority`.
+    #[default]
+    Drawn,
+    /// Everything heals ([`chaos::calm`]).
+    Healed,
+    /// Only a random majority heals, and all other faults stay ([`chaos::calm_majority`]); where there is no
+    /// majority without everyone, everything heals.
+    Majority,
+    /// Nothing heals: the run ends with its last fault.
+    Never,
+}
+
+/// The servers that were healed when fault injection ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Calmed {
+    /// Everything has healed.
+    Everyone,
+    /// Only a majority has healed.
+    Majority {
+        /// The healed servers.
+        majority: ServerSet,
+        /// Whether messages from other servers can still reach the majority.
+        disturbed: bool,
+    },
+}
+
+/// An observer of a run with faults. It checks Raft's properties, and can stop the run.
+pub trait Judge: Watch {
+    /// Returns the checker of Raft's properties.
+    fn checker(&self) -> &Checker;
+
+    /// Returns whether the run should stop. By default it stops at the first violation.
+    fn is_over(&self) -> bool {
+        !self.checker().violations().is_empty()
+    }
+}
+
+impl Judge for Checker {
+    fn checker(&self) -> &Checker {
+        self
+    }
+}
+
+/// Applies the planned `actions` and runs until `until_us`, or until the observer asks to stop.
+///
+/// Between the planned actions it adds some that depend on the current state: it perturbs a message in flight
+/// ([`chaos::meddle`]), or lets an adversary take several steps ([`Hand`]). Returns all actions, which
+/// together with the setup form the run's recording.
+pub fn weather<J: Judge>(
+    world: &mut World,
+    actions: Vec<(u64, Action)>,
+    until_us: u64,
+    observer: &mut J,
+) -> Vec<Stamped> {
+    let changes_members = actions.iter().any(|(_, action)| matches!(action, Action::Change { .. }));
+    let mut done = Vec::new();
+    for (number, (at_us, action)) in actions.into_iter().enumerate() {
+        world.run_until(at_us, observer);
+        act(world, action, observer, &mut done);
+        match number % 3 {
+            0 if done.len() < BY_HAND_MAX => take_in_hand(world, changes_members, observer, &mut done),
+            1 => chaos::meddle(world).into_iter().for_each(|action| act(world, action, observer, &mut done)),
+            _ => {}
+        }
+        if observer.is_over() {
+            return done;
+        }
+    }
+
+    world.run_until(until_us, observer);
+    done
+}
+
+/// Lets the adversary take some protocol steps while the clock is stopped.
+fn take_in_hand<J: Judge>(
+    world: &mut World,
+    changes_members: bool,
+    observer: &mut J,
+    done: &mut Vec<Stamped>,
+) {
+    let mut adversary = Hand::new(world, changes_members);
+    while !observer.is_over()
+        && let Some(action) = adversary.next(world)
+    {
+        act(world, action, observer, done);
+        match world.is_manual() {
+            true if adversary.interrupts() => {}
+            true if adversary.slow => drop(world.step(observer)),
+            true => world.run_until(world.now_us(), observer),
+            false => {}
+        }
+    }
+}
+
+/// Heals the faults and runs for another [`ENDING_US`], with occasional client requests. Appends its actions
+/// to `done`. Returns the healed servers, or `None` for [`Ending::Never`].
+pub fn subside<J: Judge>(
+    world: &mut World,
+    ending: Ending,
+    observer: &mut J,
+    done: &mut Vec<Stamped>,
+) -> Option<Calmed> {
+    let of_majority = match ending {
+        Ending::Never => return None,
+        Ending::Healed => false,
+        Ending::Majority => true,
+        Ending::Drawn => chaos::heals_a_majority_only(world.setup().seed),
+    };
+
+    let calm = of_majority.then(|| chaos::calm_majority(world)).flatten();
+    let (ended, actions) = match calm {
+        Some(Calm { majority, disturbed, actions }) => (Calmed::Majority { majority, disturbed }, actions),
+        None => (Calmed::Everyone, chaos::calm(world)),
+    };
+    actions.into_iter().for_each(|action| act(world, action, observer, done));
+
+    let among = match ended {
+        Calmed::Everyone => world.ids().collect(),
+        Calmed::Majority { majority, .. } => majority,
+    };
+    let last_fault = chaos::last_blow(world, among);
+    last_fault.into_iter().for_each(|action| act(world, action, observer, done));
+
+    let begin_us = world.now_us();
+    let until_us = world.now_us() + ENDING_US;
+    let key = || "after the storm".to_string();
+    for at_us in (begin_us + FIRST_REQUEST_US..until_us).step_by(REQUEST_INTERVAL_US) {
+        world.run_until(at_us, observer);
+        let put = Op::Put { key: key(), value: at_us.to_string() };
+        for op in [put, Op::Get { key: key() }] {
+            act(world, Action::Submit { op, to: None, mode: None, client: None }, observer, done);
+        }
+        if observer.is_over() {
+            return Some(ended);
+        }
+    }
+
+    world.run_until(until_us, observer);
+    Some(ended)
+}
+
+fn act<W: Watch + Observer>(world: &mut World, action: Action, watch: &mut W, done: &mut Vec<Stamped>) {
+    let when = moment(world);
+    // A refused action is recorded too, and replays as the same refusal.
+    let _ = world.act(&action, watch);
+    done.push(Stamped { when, action });
+}

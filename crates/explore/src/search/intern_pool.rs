@@ -1,0 +1,131 @@
+//! Interning: equal values are stored once, and identified by a `u32`.
+//!
+//! Millions of cluster states consist of only some thousands of distinct server states. So a cluster state is
+//! a row of ids, and the effect of a step on a server needs to be computed only once.
+
+use crate::sim::Digest;
+use hashbrown::HashTable;
+use std::hash::{Hash, Hasher};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// A hasher that, unlike those of the standard library, does not depend on the width of `usize`. Hashes
+/// decide the order in which states are visited, so a search finds the same run natively and in the browser.
+#[derive(Default)]
+struct Print(Digest);
+
+impl Hasher for Print {
+    fn finish(&self) -> u64 {
+        self.0.0
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        for chunk in bytes.chunks(8) {
+            let mut word = [0; 8];
+            word[..chunk.len()].copy_from_slice(chunk);
+            self.0.word(u64::from_le_bytes(word));
+        }
+    }
+
+    fn write_usize(&mut self, word: usize) {
+        self.0.word(word as u64);
+    }
+
+    fn write_isize(&mut self, word: isize) {
+        self.0.word(word as i64 as u64);
+    }
+
+    fn write_u64(&mut self, word: u64) {
+        self.0.word(word);
+    }
+}
+
+/// Returns a hash of `item` that is the same on every platform.
+pub(super) fn print_of(item: &impl Hash) -> u64 {
+    let mut hash = Print::default();
+    item.hash(&mut hash);
+    hash.finish()
+}
+
+/// The interned values of one type, shared by all worker threads.
+#[derive(Debug)]
+pub(super) struct Pool<T> {
+    kept: Mutex<Kept<T>>,
+}
+
+#[derive(Debug)]
+struct Kept<T> {
+    /// The ids, looked up by hash. Values with equal hashes are compared in full.
+    numbers: HashTable<u32>,
+    items: Vec<(Arc<T>, u64)>,
+}
+
+impl<T> Default for Pool<T> {
+    fn default() -> Pool<T> {
+        Pool { kept: Mutex::new(Kept { numbers: HashTable::new(), items: Vec::new() }) }
+    }
+}
+
+impl<T: Eq + Hash> Pool<T> {
+    /// Returns the id of `item`, and adds the item if it is new.
+    pub(super) fn number(&self, item: T) -> u32 {
+        let hash = print_of(&item);
+        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let Kept { numbers, items } = &mut *kept;
+
+        let same = |&number: &u32| {
+            let (kept, other) = &items[number as usize];
+            *other == hash && **kept == item
+        };
+        if let Some(&number) = numbers.find(hash, same) {
+            return number;
+        }
+
+        let number = items.len() as u32;
+        items.push((Arc::new(item), hash));
+        numbers.insert_unique(hash, number, |&number| items[number as usize].1);
+        number
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).items.len()
+    }
+}
+
+/// One worker's copy of a pool's contents, which it can read without locking.
+#[derive(Debug)]
+pub(super) struct Known<T> {
+    items: Vec<(Arc<T>, u64)>,
+}
+
+impl<T> Default for Known<T> {
+    fn default() -> Known<T> {
+        Known { items: Vec::new() }
+    }
+}
+
+impl<T> Known<T> {
+    /// Copies the pool's new values if the id `number` is not cached yet, and calls `new` on each.
+    pub(super) fn learn(&mut self, pool: &Pool<T>, number: u32, mut new: impl FnMut(&T)) {
+        if (number as usize) < self.items.len() {
+            return;
+        }
+
+        let kept = pool.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        for item in &kept.items[self.items.len()..] {
+            new(&item.0);
+            self.items.push((Arc::clone(&item.0), item.1));
+        }
+    }
+
+    /// Returns the value with this id.
+    #[inline]
+    pub(super) fn get(&self, number: u32) -> &Arc<T> {
+        &self.items[number as usize].0
+    }
+
+    /// Returns the hash of the value with this id.
+    #[inline]
+    pub(super) fn print(&self, number: u32) -> u64 {
+        self.items[number as usize].1
+    }
+}

@@ -1,0 +1,126 @@
+//! Builds a run step by step on the servers of the searched model, and records the steps.
+
+use crate::raft::{Body, Index, Message, RoleName, Rules, ServerId, Term};
+use crate::search::model::Model;
+use crate::search::model_server::Local;
+use crate::search::step::{Ask, Gesture};
+use crate::sim::notation::Shorthand;
+
+const RULES: Rules = Rules::ALL_ON;
+
+pub(super) struct Steps {
+    pub(super) servers: Vec<Local>,
+    pub(super) done: Vec<Gesture>,
+}
+
+impl Steps {
+    /// Starts with a new cluster of that many servers.
+    pub(super) fn new(servers: usize) -> Steps {
+        Steps { servers: Model::new(servers as u8).servers, done: Vec::new() }
+    }
+
+    pub(super) fn state(&self, server: ServerId) -> Shorthand {
+        let role = Some(self.role(server));
+        let term = self.term(server);
+        let commit = Index(self.commit(server));
+        Shorthand { server, role, term, covered: 0, entries: self.log(server), commit }
+    }
+
+    pub(super) fn log(&self, id: ServerId) -> Vec<Term> {
+        self.servers[id.slot()].node.log().iter().map(|entry| entry.term).collect()
+    }
+
+    pub(super) fn role(&self, id: ServerId) -> RoleName {
+        self.servers[id.slot()].node.role().name()
+    }
+
+    pub(super) fn term(&self, id: ServerId) -> Term {
+        self.servers[id.slot()].node.term()
+    }
+
+    pub(super) fn commit(&self, id: ServerId) -> u64 {
+        self.servers[id.slot()].node.commit().0
+    }
+
+    pub(super) fn restart(&mut self, id: ServerId) {
+        self.servers[id.slot()] = self.servers[id.slot()].restart(RULES);
+        self.done.push(Gesture::Restart(id));
+    }
+
+    /// Fires a server's election timer until it reaches `term` or becomes the leader.
+    pub(super) fn stand(&mut self, id: ServerId, term: Term) {
+        while self.term(id) < term && self.role(id) != RoleName::Leader {
+            self.servers[id.slot()] = self.servers[id.slot()].time_out(RULES).0;
+            self.done.push(Gesture::Timeout(id));
+        }
+    }
+
+    pub(super) fn request(&mut self, leader: ServerId) {
+        self.servers[leader.slot()] = self.servers[leader.slot()].request(0, RULES).0;
+        self.done.push(Gesture::Request(leader, 0));
+    }
+
+    fn arrives(&mut self, message: Message) -> Option<Message> {
+        let from = message.from;
+        let to = message.to;
+        let (after, sent) = self.servers[to.slot()].receive(message, RULES);
+        self.servers[to.slot()] = after;
+        sent.into_iter().find(|reply| reply.to == from && !reply.is_request())
+    }
+
+    /// Delivers the next request from `from` to `to`, and its reply.
+    pub(super) fn ask(&mut self, from: ServerId, to: ServerId) {
+        let Some(request) = self.servers[from.slot()].node.rpc_for(to) else { return };
+        if let Some(reply) = self.arrives(request) {
+            self.arrives(reply);
+        }
+        self.done.push(Gesture::Rpc(Ask::all(from, to)));
+    }
+
+    /// Replicates the leader's first `length` entries to a follower. The leader does not get the final reply.
+    pub(super) fn give_part(&mut self, leader: ServerId, to: ServerId, length: usize) -> Option<()> {
+        let log = self.log(leader);
+        if length == log.len() {
+            return self.give(leader, to, false);
+        }
+
+        let common = log.iter().zip(self.log(to)).take_while(|(own, other)| *own == other).count();
+        // Each rejection lowers nextIndex by one.
+        (common..log.len()).for_each(|_| self.ask(leader, to));
+
+        let mut request = self.servers[leader.slot()].node.rpc_for(to)?;
+        let Body::AppendEntries { entries, .. } = &mut request.body else { return None };
+        *entries = entries.iter().take(length.checked_sub(common)?).cloned().collect();
+        self.arrives(request.clone());
+        self.done.push(Gesture::Deliver(request));
+        Some(())
+    }
+
+    /// Replicates the leader's whole log to a follower. Unless `hears` is set, the final reply is held in
+    /// flight.
+    pub(super) fn give(&mut self, leader: ServerId, to: ServerId, hears: bool) -> Option<()> {
+        let log = self.log(leader);
+        // Each rejection lowers nextIndex by one.
+        for _ in 0..=log.len() + 1 {
+            if self.log(to) == log && !hears {
+                return Some(());
+            }
+
+            let before = self.servers.clone();
+            let request = self.servers[leader.slot()].node.rpc_for(to)?;
+            let reply = self.arrives(request)?;
+            let has = self.log(to) == log;
+            if has && !hears {
+                self.done.push(Gesture::HoldReply(Ask::all(leader, to)));
+                return Some(());
+            }
+
+            self.servers = before;
+            self.ask(leader, to);
+            if has && reply.term == self.term(leader) {
+                return Some(());
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,99 @@
+//! Turns a cluster state into the goal of a search, and replays the steps to it.
+
+use crate::check::goal::{GOAL_MAX, Goal};
+use crate::i18n::say;
+use crate::raft::{Index, RoleName, ServerId};
+use crate::search::breadth_first::Search;
+use crate::search::model::Bounds;
+use crate::search::replay::{ReplayError, replay};
+use crate::search::step::{Gesture, Grain};
+use crate::sim::Action;
+use crate::sim::notation::{Shorthand, write_terms};
+use crate::timeline::Run;
+
+/// Returns a goal that holds when the cluster is in the given state. For a crashed server it requires only
+/// the term and the log, since the crash can come last.
+///
+/// # Errors
+/// A sentence that says why a search can't look for it.
+pub fn goal_of(states: &[Shorthand]) -> Result<Goal, String> {
+    if let Some(asks) = states.iter().find(|state| state.role == Some(RoleName::PreCandidate)) {
+        let server = asks.server;
+        return Err(say!("goal-no-pre-vote", server).into());
+    }
+    if let Some(compacted) = states.iter().find(|state| state.covered > 0) {
+        let server = compacted.server;
+        return Err(say!("goal-no-snapshot", server).into());
+    }
+
+    let text = states.iter().map(condition).collect::<Vec<_>>().join(" and ");
+    if text.len() > GOAL_MAX {
+        return Err(say!("goal-logs-too-long").into());
+    }
+    text.parse().map_err(|error: crate::check::goal::GoalError| error.to_string())
+}
+
+fn condition(state: &Shorthand) -> String {
+    let Shorthand { server, role, term, entries, commit, .. } = state;
+    let log = if entries.is_empty() { "empty".to_owned() } else { write_terms(entries) };
+    let stays = format!("term({server}) = {term} and log({server}) = {log}");
+    match role {
+        None => stays,
+        Some(role) => {
+            format!("{stays} and commit({server}) = {commit} and role({server}) = {}", role_word(*role))
+        }
+    }
+}
+
+fn role_word(role: RoleName) -> &'static str {
+    match role {
+        RoleName::Follower => "follower",
+        RoleName::PreCandidate => "preCandidate",
+        RoleName::Candidate => "candidate",
+        RoleName::Leader => "leader",
+    }
+}
+
+/// Returns the servers that are down in this state.
+pub fn crashed(states: &[Shorthand]) -> impl Iterator<Item = ServerId> {
+    states.iter().filter(|state| state.role.is_none()).map(|state| state.server)
+}
+
+/// Returns the highest term, and the length of the longest log.
+#[must_use]
+pub fn extent(states: &[Shorthand]) -> (u64, u64) {
+    let term = states.iter().map(|state| state.term.0).max().unwrap_or(0);
+    let index = states.iter().map(|state| Index(state.entries.len() as u64)).max().unwrap_or_default();
+    (term, index.0)
+}
+
+/// Returns a search from a new cluster to this state, bounded by the state's highest term and longest log.
+///
+/// # Errors
+/// A sentence that says why a search can't look for it.
+pub fn search_for(states: &[Shorthand], grain: Grain) -> Result<Search, String> {
+    let (term_max, log_max) = extent(states);
+    let bounds = Bounds { term_max, log_max, ..Bounds::of(grain) };
+    Ok(Search { bounds, ..Search::new(states.len() as u8, grain, goal_of(states)?) })
+}
+
+/// Replays `steps` in the simulator from `start`, and then crashes the servers that are down in `states`.
+/// After each step, `then` receives the run and a description of the step.
+///
+/// # Errors
+/// If a step is not possible from `start`.
+pub fn arrive(
+    start: Run,
+    states: &[Shorthand],
+    grain: Grain,
+    steps: &[Gesture],
+    mut then: impl FnMut(&Run, &str),
+) -> Result<Run, ReplayError> {
+    let mut words = steps.iter().map(ToString::to_string);
+    let mut run = replay(start, grain, steps, |run| then(run, &words.next().unwrap_or_default()))?;
+    for server in crashed(states) {
+        run.act(Action::Crash { server }).map_err(ReplayError::Refused)?;
+        then(&run, &say!("goal-step-crash", server).to_string());
+    }
+    Ok(run)
+}
