@@ -27,7 +27,7 @@ fn choose_layers(open: &Open, columns: u64) -> Layers {
         arrangements.into_iter().find(|(name, _)| open.shown().layers.is_some() && has_layer(open, name));
     Layers {
         arrangement: named.map(|(_, arrangement)| arrangement),
-        hidden: Layers::OPTIONAL.into_iter().filter(|layer| !has_layer(open, layer)).collect(),
+        hidden: Layers::OPTIONAL.into_iter().filter(|layer| !has_layer(open, layer.name())).collect(),
         cells: open.shown().cells.clone(),
         values: open.shown().values.clone(),
         offers_messages: !open.is_quiz()
