@@ -12,10 +12,14 @@ pub fn document(facts: &[Fact]) -> String {
     let mut text = String::from(HEAD);
     scope(&mut text, facts);
     let rows = rows(facts);
-    for (kind, title, words) in SECTIONS {
+    for (kind, title, words, none_found) in SECTIONS {
         let of_kind: Vec<&Row> = rows.iter().filter(|row| row.kind == kind).collect();
-        let _ = write!(text, "\n## {title}\n\n{words}\n\n");
-        table(&mut text, facts, &of_kind);
+        if of_kind.is_empty() {
+            let _ = write!(text, "\n{none_found}\n");
+        } else {
+            let _ = write!(text, "\n## {title}\n\n{words}\n\n");
+            table(&mut text, facts, &of_kind);
+        }
     }
     alone(&mut text, facts);
     text
@@ -30,22 +34,26 @@ Only rules of Figure 2 are searched. The model has no clocks, configurations, sn
 writes reach the disk at once.
 ";
 
-const SECTIONS: [(Kind, &str, &str); 3] = [
+/// For each kind of pair: a title, a description, and the sentence that replaces both if there is no such pair.
+const SECTIONS: [(Kind, &str, &str, &str); 3] = [
     (
         Kind::Together,
         "Neither does anything alone",
         "With one of the two rules off, no property is violated within the bounds. With both off, one is.",
+        "No two rules that are each harmless to turn off violate a property together.",
     ),
     (
         Kind::Masked,
         "One masks the other",
         "The rule in the first column violates nothing alone. With the second one off as well it matters: a property \
          is violated that the second rule alone does not violate, or in fewer moves than without it.",
+        "No rule that is harmless to turn off makes another rule's absence worse.",
     ),
     (
         Kind::Besides,
         "Each violates something, and together they violate something else",
         "Each rule alone violates some property, but neither violates this one.",
+        "No two harmful omissions violate a further property together.",
     ),
 ];
 
@@ -79,10 +87,6 @@ fn scope(text: &mut String, facts: &[Fact]) {
 }
 
 fn table(text: &mut String, facts: &[Fact], rows: &[&Row]) {
-    if rows.is_empty() {
-        text.push_str("None was found.\n");
-        return;
-    }
     text.push_str("| off | and off | property | fewest moves | alone |\n|---|---|---|---:|---:|\n");
     for row in rows {
         // The rule that is masked comes first.
