@@ -40,3 +40,22 @@ fn every_function_that_the_table_of_sections_names_exists() {
     }
     assert!(named > 80, "only {named} functions are named");
 }
+
+#[test]
+fn no_two_public_types_of_the_engine_share_a_name() {
+    let mut files_by_name = std::collections::BTreeMap::<String, Vec<PathBuf>>::new();
+    for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("crates")) {
+        for line in std::fs::read_to_string(&path).unwrap().lines() {
+            let words: Vec<&str> = line.trim().split(|letter: char| !letter.is_alphanumeric()).collect();
+            if let ["pub", "struct" | "enum" | "trait" | "type", name, ..] = words[..]
+                && !name.is_empty()
+            {
+                files_by_name.entry(name.into()).or_default().push(path.clone());
+            }
+        }
+    }
+    assert!(files_by_name.contains_key("Node"));
+
+    files_by_name.retain(|_, files| files.len() > 1);
+    assert!(files_by_name.is_empty(), "{files_by_name:#?}");
+}
