@@ -1,4 +1,5 @@
-//! A node that only shows the state of a server whose code runs elsewhere. It takes no steps.
+//! Support for guests, which are servers that run somebody else's code: a node that only copies a guest's
+//! reported state, and a placeholder for message types that the guest invented. None of this is in the paper.
 
 use super::log::Log;
 use super::message::{Body, Message};
@@ -8,8 +9,10 @@ use super::role::Role;
 use super::types::{Index, ReadId, Term};
 
 impl Node {
-    /// Takes over a reported state, of which `disk` is the saved log. Checks and pictures rely on a commitIndex
-    /// that never falls and is within the log, so it is kept that way.
+    /// Copies a guest's reported state into this node. `disk` is the guest's durable log.
+    ///
+    /// commitIndex is clamped, because checks and pictures assume that it never decreases and stays within
+    /// the log.
     #[doc(hidden)]
     pub fn mirror(
         &mut self,
@@ -24,6 +27,7 @@ impl Node {
         while log.get(durable) != disk.get(durable) {
             durable = durable.prev();
         }
+
         self.commit = self.commit.max(commit).min(log.last_index());
         self.applied = self.applied.max(applied).min(log.last_index());
         self.writes.durable_index = durable;

@@ -1,4 +1,4 @@
-//! What a person or a script can do to the world.
+//! Actions, by which a user or a script changes the simulation, and the reasons for refusing one.
 
 use super::fault::Fault;
 use super::names::{ClientId, Endpoint, PacketName};
@@ -13,247 +13,243 @@ use crate::raft::{
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// One thing that a person or a script does to the world. An action whose target is not there does
-/// nothing, and the event says so.
+/// An intervention in the simulation, such as a fault or a client request. An action without a valid target
+/// has no effect, and its event holds the reason.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase", deny_unknown_fields)]
 pub enum Action {
-    /// The server stops at once. What is not on its disk is lost.
+    /// Crashes a server. State that is not on its disk is lost.
     Crash {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// A crashed server comes up with what is on its disk.
+    /// Restarts a crashed server from its disk.
     Restart {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The server stands still: what arrives waits, timers run out unheard. Nothing is lost.
+    /// Freezes a server. Incoming messages and expired timers wait until it resumes; nothing is lost.
     Pause {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// A paused server goes on.
+    /// Resumes a paused server.
     Resume {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The timer fires now.
+    /// Fires a running timer now.
     Fire {
-        /// Whose timer.
+        /// The server that owns the timer.
         server: ServerId,
-        /// Which one.
+        /// The timer to fire.
         timer: Timer,
     },
     /// A candidate or leader becomes a follower of the same term, as it may at any time.
     StepDown {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The server sends that peer the request of the moment: RequestVote or AppendEntries.
+    /// Makes a server send a peer the request that its role calls for: RequestVote or AppendEntries.
     Send {
-        /// Who sends.
+        /// The sender.
         from: ServerId,
-        /// To whom.
+        /// The receiver.
         to: ServerId,
-        /// Whether it is a leader's heartbeat: AppendEntries without entries, also where some wait.
+        /// Whether to send a heartbeat: AppendEntries without entries, even if the follower lacks some.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         empty: bool,
     },
-    /// The message vanishes.
+    /// Drops a message in flight.
     Drop {
-        /// Which message.
+        /// The message's name.
         message: PacketName,
     },
-    /// The message arrives now.
+    /// Delivers a message now.
     Deliver {
-        /// Which message.
+        /// The message's name.
         message: PacketName,
     },
-    /// The message stays where it is until it is released.
+    /// Keeps a message from arriving until it is released.
     Hold {
-        /// Which message.
+        /// The message's name.
         message: PacketName,
     },
-    /// A held message goes on.
+    /// Releases a held message.
     Release {
-        /// Which message.
+        /// The message's name.
         message: PacketName,
     },
-    /// A second copy of the message is on its way.
+    /// Adds a copy of a message in flight.
     Duplicate {
-        /// Which message.
+        /// The message's name.
         message: PacketName,
     },
     /// Messages in this direction no longer arrive.
     Cut {
-        /// Who is not heard.
+        /// The sender whose messages are dropped.
         from: ServerId,
-        /// Who does not hear.
+        /// The receiver.
         to: ServerId,
     },
     /// Messages in this direction arrive again.
     Mend {
-        /// Who is heard.
+        /// The sender.
         from: ServerId,
-        /// Who hears.
+        /// The receiver.
         to: ServerId,
     },
-    /// Servers hear each other only within their group. A server in no group is alone.
+    /// Cuts all links between servers that share no group. A server in no group is isolated.
     Partition {
-        /// The groups.
+        /// The groups of connected servers. They may overlap.
         groups: Vec<ServerSet>,
     },
     /// All links work again.
     Heal,
-    /// From now on messages travel like this, in one direction of one link or, without one, on all
-    /// links that have no setting of their own.
+    /// Sets latency, loss and duplication for one direction of a link. Without `from` and `to`, sets the
+    /// default for all links.
     SetLink {
-        /// Who sends; with `to`.
+        /// The sender. Requires `to`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         from: Option<ServerId>,
-        /// Who receives; with `from`.
+        /// The receiver. Requires `from`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<ServerId>,
-        /// How they travel.
+        /// The new settings.
         link: Link,
     },
-    /// A leader's nextIndex for a follower becomes that, as far as matchIndex and its log allow. It is only a
-    /// guess, so a wrong one should do no harm.
+    /// Overwrites a leader's nextIndex for a follower, as far as matchIndex and its log allow. nextIndex is
+    /// only a guess, so a wrong value should do no harm.
     Mislead {
         /// The leader.
         leader: ServerId,
-        /// For whom.
+        /// The follower whose nextIndex changes.
         follower: ServerId,
-        /// nextIndex.
+        /// The new nextIndex.
         next: Index,
     },
-    /// Other options from now on.
+    /// Replaces the simulation's options.
     SetOptions {
-        /// All of them.
+        /// The complete new options.
         options: Box<Options>,
     },
-    /// Other rules from now on.
+    /// Changes which of Raft's rules are switched off.
     SetRules {
         /// The rules that are off.
         off: Rules,
     },
-    /// In manual mode time stands still: nothing fires and nothing arrives unless by hand. Disks finish
-    /// their writes at once.
+    /// Switches manual mode, in which time stops and only actions fire timers or deliver messages. Disks
+    /// finish their writes at once.
     Manual {
-        /// Whether it is on.
+        /// Whether to enter manual mode.
         on: bool,
     },
     /// The command goes straight to this server, as from a client that does not wait for an answer.
     Propose {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// What is asked.
+        /// The operation to append to the log.
         op: Op,
     },
-    /// A client asks this of the cluster.
+    /// Makes a client send a request to the cluster.
     Submit {
-        /// What is asked.
+        /// The requested operation.
         op: Op,
         /// The server to ask first; without one, the server that the client believes to lead.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<ServerId>,
-        /// How a read is to be answered (D6.4); without it, as the options say.
+        /// How a read is served (D6.4). Defaults to the mode in the options.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         mode: Option<ReadMode>,
-        /// The client that asks; without one, [the person's](ClientId::PERSON).
+        /// The sending client. Defaults to [the user's](ClientId::PERSON).
         #[serde(default, skip_serializing_if = "Option::is_none")]
         client: Option<ClientId>,
     },
-    /// A new server starts, with nothing on its disk and no idea of a cluster.
+    /// Starts a new server with an empty disk and no configuration.
     Boot {
-        /// Its name: the first that nobody has had yet.
+        /// The new server's id, which must be the first unused one.
         server: ServerId,
     },
     /// An administrator asks the leader to change the configuration (§6).
     Change {
-        /// How.
+        /// The membership change.
         change: Change,
-        /// Whom to ask; without one, whoever leads.
+        /// The server to ask. Defaults to the leader.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<ServerId>,
     },
     /// An administrator asks the leader to hand its leadership over (D3.10).
     Transfer {
-        /// Who is to lead.
+        /// The intended new leader.
         to: ServerId,
-        /// Whom to ask; without one, whoever leads.
+        /// The server to ask. Defaults to the leader.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<ServerId>,
     },
-    /// The server puts a snapshot in the place of what it has applied (§7).
+    /// Makes a server replace its applied entries with a snapshot (§7).
     Snapshot {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The server crashes in the middle of a write: some of its entries are on the disk, and a piece of
-    /// one.
+    /// Crashes a server during a write, which leaves some whole entries and one partial entry on its disk.
     Tear {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The server loses its disk, and comes back with an empty one: as somebody new.
+    /// Destroys a server's disk. A server with a new id and an empty disk replaces it.
     Wipe {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server's clock runs fast, or slow: its next timers are shorter, or longer.
     SetClock {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// By how many millionths; below 0 it runs slow.
+        /// The drift in parts per million. Negative values make the clock slow.
         ppm: i32,
     },
-    /// What the server's disk is like from now on. Writes under way take as long as they would have.
+    /// Changes how a server's disk behaves. Writes in progress keep their durations.
     SetDisk {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// Whether it says that a write is done before it is. Raft can't cope with that.
+        /// Whether the disk acknowledges writes before they are durable, which Raft does not tolerate.
         lies: bool,
-        /// How long a write takes on this disk; without it, as long as the options say for all.
+        /// How long a write takes on this disk. Defaults to the range in the options.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         fsync: Option<TimerRange>,
     },
-    /// The server's disk stands still for a while: no write becomes durable, neither one under way nor one
-    /// that begins meanwhile. A crash loses them, and does not end the stall.
+    /// Stalls a server's disk: neither current nor new writes become durable for a while. A crash loses them,
+    /// and does not end the stall.
     StallDisk {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// For how long, in microseconds, from now on.
+        /// The stall's duration in microseconds.
         for_us: u64,
     },
-    /// Links fail in a way that has a name, seen from who leads and what the logs are now. It takes the place
-    /// of all cuts that there are.
+    /// Replaces all cut links with a named pattern, which may depend on the current leader and logs.
     LinkPreset {
-        /// In which way.
+        /// The pattern of failed links.
         preset: LinkPreset,
     },
-    /// From now on a fault is brought about again and again, the first time after that long. It takes the
-    /// place of a schedule of the same fault.
+    /// Injects a fault periodically, starting after one period. Replaces any schedule of the same fault.
     Schedule {
-        /// Which fault.
+        /// The fault to inject.
         fault: Fault,
-        /// How often, in microseconds; 0: the schedule ends. What it has begun still ends in its time.
+        /// The period in microseconds. 0 ends the schedule; faults already injected still end as planned.
         every_us: u64,
-        /// For how long each time, in microseconds; without it, for good.
+        /// How long each fault lasts, in microseconds. `None` makes it permanent.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         for_us: Option<u64>,
     },
-    /// All schedules end. What they have begun still ends in its time.
+    /// Ends all fault schedules. Faults already injected still end as planned.
     Calm,
-    /// From now on background clients ask that. It takes the place of a workload before, and of the one in the
-    /// options.
+    /// Sets the background clients' workload, replacing any earlier one and the one in the options.
     Workload(Workload),
 }
 
-/// The fastest and the slowest that a clock can run, in millionths: a tenth and ten times.
+/// The lowest clock drift, in parts per million: a tenth of normal speed.
 pub const CLOCK_PPM_MIN: i32 = -900_000;
-/// See [`CLOCK_PPM_MIN`].
+/// The highest clock drift, in parts per million: ten times normal speed.
 pub const CLOCK_PPM_MAX: i32 = 9_000_000;
 
 impl Action {
@@ -275,19 +271,21 @@ impl Action {
         Action::Restart { server }
     }
 
-    /// Whether this is something that Raft does not claim to survive (D3.8): no promise holds after it.
+    /// Whether Raft does not claim to tolerate this action (D3.8), so that no property is guaranteed
+    /// afterwards.
     #[must_use]
     pub fn is_outside_fault_model(&self, rules: Rules) -> bool {
         match self {
             Action::SetDisk { lies, .. } => *lies,
-            // A clock faster than any bound: leases count on the silence of this timer.
+            // Leases rely on this timer running its full length. Firing it early amounts to unbounded clock
+            // drift.
             Action::Fire { timer: Timer::Stickiness, .. } => true,
             Action::Wipe { .. } => !rules.is_on(Rule::FreshIdentity),
             _ => false,
         }
     }
 
-    /// Whether this asks the protocol for something that Figure 2 of the paper has not.
+    /// Whether the action needs a feature that is not in Figure 2 of the paper.
     #[must_use]
     pub fn is_beyond_paper(&self) -> bool {
         match self {
@@ -303,7 +301,7 @@ impl Action {
                 mode.is_some_and(|mode| mode != ReadMode::Log)
             }
             Action::SetOptions { options } => !options.paper,
-            // There heartbeats are for idle periods: where entries wait, these are sent.
+            // In Figure 2, heartbeats are for idle periods: a leader with unsent entries sends those.
             Action::Send { empty, .. } => *empty,
             _ => false,
         }
@@ -316,103 +314,103 @@ impl Action {
 pub enum Refusal {
     /// There is no such server in this cluster.
     NoSuchServer {
-        /// The one asked for.
+        /// The requested server.
         server: ServerId,
-        /// How many there are.
+        /// The cluster's size.
         servers: u8,
     },
     /// The server has crashed.
     Down {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server is running.
     Up {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server is paused.
     Paused {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server is not paused.
     NotPaused {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server has no such timer running.
     NoTimer {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// Which timer.
+        /// The requested timer.
         timer: Timer,
     },
-    /// The server follows already.
+    /// The server is already a follower.
     Follows {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
     /// The server does not lead, so it takes no commands.
     NotLeader {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// The server has nothing to ask of that peer.
+    /// The server has no request to send to that peer.
     NothingToSend {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// Which peer.
+        /// The intended receiver.
         peer: ServerId,
     },
-    /// The message is no longer (or not yet) on its way.
+    /// No message of this name is in flight.
     NoSuchMessage {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
     },
     /// The message is held already.
     Held {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
     },
     /// The message is not held.
     NotHeld {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
     },
     /// A client's connection does not duplicate messages.
     ClientLink,
-    /// The one who would receive the message can't.
+    /// The message's receiver is down or paused.
     ReceiverGone {
-        /// Who.
+        /// The unavailable receiver.
         receiver: Endpoint,
     },
     /// A server is always connected with itself.
     SameServer {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// Nobody leads, so there is nobody to ask.
+    /// The action needs a leader, and there is none.
     NoLeader,
-    /// The server has lost its disk, and nobody of its name comes back.
+    /// The server has lost its disk, and its id is never used again.
     Retired {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
     },
-    /// There are as many servers as there can be.
+    /// The cluster already has the maximum number of servers.
     Full,
-    /// The server was asked, and does not do it.
+    /// The server received the request and declined it.
     Declined {
-        /// Which server.
+        /// The server's id.
         server: ServerId,
-        /// Why.
+        /// The server's reason.
         why: Refused,
     },
     /// The run is restricted to Figure 2 of the paper, which has no such thing ([`Options::paper`]).
     BeyondPaper,
-    /// It is so already.
+    /// The world is already in the requested state.
     Already,
-    /// The values make no sense; the sentence says why.
+    /// The action's arguments are invalid.
     Nonsense {
         /// What is wrong, and what to do.
         why: Said,
@@ -420,7 +418,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// A clause without a full stop.
+    /// Returns the reason as a clause without a full stop.
     #[must_use]
     pub fn said(&self) -> Said {
         match self {

@@ -1,4 +1,5 @@
-//! What is on the disks of a new cluster. The paper's are empty; many systems write their first configuration there (D4.4).
+//! The initial disk contents of a new cluster. In the paper disks start empty; many systems write their first
+//! configuration there (D4.4).
 
 use crate::raft::{Configuration, Durable, Entry, Index, Payload, Term};
 use serde::{Deserialize, Serialize};
@@ -7,12 +8,13 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Bootstrap {
-    /// Nothing, and the servers are in term 0.
+    /// Empty logs, with all servers in term 0.
     #[default]
     Empty,
     /// One entry with the configuration, as in hashicorp/raft and Canonical's libraft.
     Configuration,
-    /// One committed entry for each member, as in etcd. There each adds its member; here each names all of them.
+    /// One committed entry for each member, as in etcd. etcd's entries each add one member; ours each list
+    /// all members.
     Members,
 }
 

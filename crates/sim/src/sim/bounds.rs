@@ -1,4 +1,4 @@
-//! Within which bounds a number or a time can be set, and how one that is not is told.
+//! Range checks for durations in options and actions, and the formatting of amounts in their errors.
 
 use crate::i18n::{Arg, Said, say};
 use crate::raft::TimerRange;
@@ -6,13 +6,14 @@ use crate::raft::TimerRange;
 /// The longest time that can be set for anything, in microseconds: ten minutes.
 pub const SPAN_US_MAX: u64 = 600_000_000;
 
-/// What is wrong with a range of times of that name, of which none may be shorter than `least`.
+/// Checks that `range` is ordered and lies between `least` and [`SPAN_US_MAX`]. Errors call it `name`.
 pub(super) fn check_range(name: &str, range: TimerRange, least: u64) -> Result<(), Said> {
     let TimerRange { min_us, max_us } = range;
     let reversed = min_us > max_us;
     if !reversed && min_us >= least && max_us <= SPAN_US_MAX {
         return Ok(());
     }
+
     let [from, to, least, most] = [min_us, max_us, least, SPAN_US_MAX].map(|us| Unit::Time.say(us));
     Err(match reversed {
         true => say!("cannot-reversed-range", name, from, to),
@@ -20,22 +21,23 @@ pub(super) fn check_range(name: &str, range: TimerRange, least: u64) -> Result<(
     })
 }
 
-/// What is wrong with a span of time of that name.
+/// Checks that a duration is positive and at most [`SPAN_US_MAX`]. Errors call it `name`.
 pub(super) fn check_span(name: &str, span_us: u64) -> Result<(), Said> {
     if (1..=SPAN_US_MAX).contains(&span_us) {
         return Ok(());
     }
+
     let [span, least, most] = [span_us, 1, SPAN_US_MAX].map(|us| Unit::Time.say(us));
     Err(say!("cannot-out-of-range", name, value = span, least, most))
 }
 
-/// In what an amount is told: as people type it, and exactly.
+/// The unit in which an error message shows an amount, without rounding.
 #[derive(Clone, Copy)]
 pub(super) enum Unit {
     One,
-    /// Kept in microseconds.
+    /// A duration, stored in microseconds.
     Time,
-    /// Kept in millionths.
+    /// A percentage, stored in parts per million.
     Share,
 }
 
@@ -46,6 +48,7 @@ impl Unit {
             let parts = parts.trim_end_matches('0');
             format!("{}{}{parts}", amount / per, if parts.is_empty() { "" } else { "." })
         };
+
         let said = match (self, amount) {
             (Unit::One, _) => return amount.into(),
             (Unit::Share, _) => say!("error-percent", number = in_units(10_000)),

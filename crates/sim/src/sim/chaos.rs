@@ -1,8 +1,8 @@
-//! Random trouble: a cluster, its options, and what befalls it, all from one seed.
+//! Generates runs with random faults: the cluster, its options and the faults all come from one seed.
 //!
-//! A plan is drawn before the run, so it is data like any script, and the same on every machine: only
-//! whole numbers of a fixed width are drawn, by a generator that is written down. Messages have no
-//! names before they are sent; [`meddle`] picks one that is on its way.
+//! A plan is sampled before the run, so it is plain data. It is the same on every machine, because it uses
+//! only fixed-width integers from a specified generator. A plan cannot name messages that are not sent yet,
+//! so [`meddle`] picks those during the run.
 
 mod all;
 mod calm;
@@ -23,7 +23,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::ops::Range;
 
-/// A stream of draws.
+/// A seeded random number generator with helpers for choosing faults.
 struct Dice(Xoshiro256PlusPlus);
 
 impl Dice {
@@ -39,7 +39,7 @@ impl Dice {
         from[self.between(0, from.len() as u64 - 1) as usize]
     }
 
-    /// A place in a list that is so long; none in an empty one.
+    /// Returns a random index below `length`, or `None` if `length` is 0.
     fn below(&mut self, length: usize) -> Option<usize> {
         Some(self.between(0, length.checked_sub(1)? as u64) as usize)
     }
@@ -48,45 +48,48 @@ impl Dice {
         ServerId::new(self.between(1, u64::from(servers)) as u8).expect("a cluster has S1 to S9 at most")
     }
 
-    /// Two different servers, where there are two.
+    /// Returns two different servers, or `None` in a cluster of one.
     fn pair(&mut self, servers: u8) -> Option<(ServerId, ServerId)> {
         let from = self.server(servers);
         let others: Vec<ServerId> = ServerId::first(servers).filter(|&id| id != from).collect();
         (!others.is_empty()).then(|| (from, self.pick(&others)))
     }
 
-    /// Most of these: each storm leaves out others, since some faults hide what others would bring to light (Groce and
-    /// others, Swarm Testing, 2012).
+    /// Returns a random, non-empty subset of the fault kinds. Each run omits some, since one fault can mask
+    /// the bugs that another would reveal (Groce and others, Swarm Testing, 2012).
     fn some(&mut self, kinds: Range<u64>) -> Vec<u64> {
         let some: Vec<u64> = kinds.clone().filter(|_| !self.one_in(3)).collect();
         if some.is_empty() { kinds.collect() } else { some }
     }
 
-    /// Some of the servers, never none.
+    /// Returns a random, non-empty set of servers.
     fn group(&mut self, servers: u8) -> ServerSet {
         let some = ServerId::first(servers).filter(|_| self.one_in(2)).collect::<ServerSet>();
         if some.is_empty() { [self.server(servers)].into_iter().collect() } else { some }
     }
 }
 
-/// Random trouble until then, for that many servers (0: as many as are drawn): what the run is set up
-/// with, and what is done when, in order. Whoever crashes comes back, whoever is paused goes on, and
-/// what is cut is mended, some time before the end or at it; a link that was made worse may stay so.
+/// Returns a random setup, and random actions up to `until_us`, sorted by time. If `servers` is 0, the
+/// cluster's size is random too.
+///
+/// Every crash, pause and cut is undone by `until_us`. A degraded link may stay degraded.
 ///
 /// # Panics
 /// When there are more than [`MAX_SERVERS`].
 #[must_use]
 pub fn plan(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, Action)>) {
     assert!(servers <= MAX_SERVERS, "a cluster has at most {MAX_SERVERS} servers");
+
     let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(seed.0));
-    // In a small cluster more comes of a fault, and sooner.
+    // Prefer small clusters, where faults have an effect sooner.
     let drawn = dice.pick(&[1, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 6, 7, 8, 9]);
     let servers = if servers == 0 { drawn } else { servers };
     let setup = Setup { options: options(dice), ..Setup::new(servers, seed.0) };
 
     let kinds = dice.some(0..20);
     let mut plan = Plan { servers, until_us, kinds, down: [0; 9], paused: [0; 9], actions: Vec::new() };
-    // Some runs are rough, some are calm: what needs peace to happen happens as well.
+
+    // Vary the fault rate between runs, since some behaviour shows only in quiet periods.
     let pause_ms = dice.pick(&[100, 300, 300, 800, 2500]);
     let mut now_us = 0;
     loop {
@@ -96,6 +99,7 @@ pub fn plan(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, Action)
         }
         plan.trouble(now_us, &setup, dice);
     }
+
     // Actions of the same moment stay in the order in which they were planned.
     crate::collections::sort_by_key(&mut plan.actions, |&(at_us, _)| at_us);
     (setup, plan.actions)
@@ -152,15 +156,15 @@ fn options(dice: &mut Dice) -> Options {
     }
 }
 
-/// A plan that is being made.
+/// A list of timed faults under construction.
 struct Plan {
     servers: u8,
     until_us: u64,
-    /// The kinds of trouble that there are here.
+    /// The fault kinds that this run uses.
     kinds: Vec<u64>,
-    /// Until when a server is down.
+    /// For each server, the time of its planned restart.
     down: [u64; MAX_SERVERS as usize],
-    /// Until when a server is paused.
+    /// For each server, the time at which it is planned to resume.
     paused: [u64; MAX_SERVERS as usize],
     actions: Vec<(u64, Action)>,
 }
@@ -170,7 +174,7 @@ impl Plan {
         self.actions.push((at_us, action));
     }
 
-    /// The moment at which trouble that begins now ends.
+    /// Samples the end time of a fault that begins at `now_us`.
     fn end(&self, now_us: u64, dice: &mut Dice) -> u64 {
         let lasts_ms = dice.pick(&[50, 500, 500, 3000, 10_000]);
         (now_us + dice.between(1000, lasts_ms * 1000)).min(self.until_us)
@@ -180,7 +184,7 @@ impl Plan {
         let servers = self.servers;
         match dice.pick(&self.kinds) {
             0..=2 => self.crash(now_us, dice.server(servers), dice),
-            // Everyone at once, or nearly.
+            // Crash a random group of servers at once.
             3 if dice.one_in(4) => {
                 let group = dice.group(servers);
                 group.iter().for_each(|id| self.crash(now_us, id, dice));
@@ -243,7 +247,7 @@ impl Plan {
         self.at(end_us, Action::Resume { server });
     }
 
-    /// Two halves; or two halves that share a server, which hears both; or one server alone.
+    /// Plans a partition: two groups, two groups bridged by a shared server, or one isolated server.
     fn partition(&mut self, now_us: u64, dice: &mut Dice) {
         let all = ServerSet::first(self.servers);
         let one = dice.group(self.servers);
@@ -258,6 +262,7 @@ impl Plan {
             }
             _ => {}
         }
+
         self.at(now_us, Action::Partition { groups: vec![one, other] });
         let end_us = self.end(now_us, dice);
         self.at(end_us, Action::Heal);
@@ -276,6 +281,7 @@ impl Plan {
                 5 => Op::Submit { text: value },
                 _ => Op::Put { key, value },
             };
+
             let to = dice.one_in(4).then(|| dice.server(self.servers));
             if dice.one_in(4) {
                 self.at(now_us, Action::Propose { server: dice.server(self.servers), op });
@@ -286,8 +292,8 @@ impl Plan {
     }
 }
 
-/// Picks a message that is on its way, and what to do with it by hand. The pick depends on the run's
-/// seed and on how much has happened, and on nothing else.
+/// Returns an action that drops, holds, releases, duplicates or delivers a random message in flight. The
+/// choice is determined by the run's seed and its number of events.
 #[must_use]
 pub fn meddle(world: &World) -> Option<Action> {
     // Not a draw of the world's: a purpose of the world with a subject that no link has.
@@ -296,6 +302,7 @@ pub fn meddle(world: &World) -> Option<Action> {
     crate::collections::sort(&mut names);
     let last = names.len().checked_sub(1)?;
     let (message, held) = names[within(draw(0), 0, last as u64) as usize];
+
     Some(match within(draw(1), 0, 5) {
         _ if held => Action::Release { message },
         0 => Action::Drop { message },
@@ -310,7 +317,7 @@ mod tests {
     use super::*;
     use crate::sim::Digest;
 
-    /// The same on 32 and 64 bits.
+    /// A seed gives the same plan on 32-bit and 64-bit targets.
     #[test]
     fn golden_plan() {
         let (setup, actions) = plan(Seed(8), 0, 10_000_000);

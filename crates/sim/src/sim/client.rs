@@ -1,5 +1,5 @@
-//! Clients: they ask whoever they believe to lead, follow redirections, ask again when nobody
-//! answers, and know in the end that it is done, that it failed, or that they don't know.
+//! A simulated client. It sends each request to the presumed leader, follows redirects and retries after
+//! timeouts, until the request succeeds, fails or ends with an unknown outcome.
 
 use super::content::Answer;
 use super::event::{EventId, Finished, Outcome};
@@ -8,7 +8,7 @@ use crate::kv::{Op, Output};
 use crate::raft::{ReadMode, ServerId};
 use std::collections::VecDeque;
 
-/// How many requests may wait behind the one under way.
+/// The most requests that a client may queue behind its active one.
 pub const QUEUE_MAX: usize = 1000;
 /// How many finished requests a client remembers.
 const REMEMBERED: usize = 8;
@@ -16,66 +16,66 @@ const REMEMBERED: usize = 8;
 /// After this many retries at one instant, a client pauses. Without latency, it could otherwise keep time from ever advancing.
 const AT_ONCE_MAX: u32 = 256;
 
-/// A client. It has one request under way at a time.
+/// A simulated client, with at most one active request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// Which client.
+    /// The client's id.
     pub id: ClientId,
-    /// Whom it believes to lead.
+    /// The presumed leader, which gets the next request.
     pub target: ServerId,
-    /// The number of its last request.
+    /// The serial number of the latest request.
     pub serial: u32,
-    /// The request under way.
+    /// The request in progress.
     pub call: Option<Call>,
-    /// What it will ask next.
+    /// The requests that are not sent yet.
     pub queue: VecDeque<Wish>,
-    /// Whether it has opened a session, and knows of no end of it (D6.3).
+    /// Whether the client believes that it has an open session (D6.3).
     pub has_session: bool,
-    /// What it asked last, newest at the end.
+    /// The last few finished requests, oldest first.
     pub finished: VecDeque<Finished>,
-    /// When the background client asks next.
+    /// For a background client, the time of its next request.
     pub tick_us: Option<u64>,
 }
 
-/// Something that a client is to ask.
+/// A request that a client has not sent yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wish {
-    /// What.
+    /// The requested operation.
     pub op: Op,
-    /// Whom first; else whom it believes to lead.
+    /// The server to try first. Defaults to the presumed leader.
     pub to: Option<ServerId>,
     /// How a read is to be answered (D6.4).
     pub mode: ReadMode,
 }
 
-/// A request under way.
+/// A client's request in progress, with its retry state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
-    /// The client's number for it.
+    /// The request's serial number.
     pub serial: u32,
-    /// What is asked.
+    /// The requested operation.
     pub op: Op,
     /// How a read is to be answered.
     pub mode: ReadMode,
-    /// Whether it is asked within a session: decided when it is asked first, and kept.
+    /// Whether the request uses a session. Fixed at the first attempt.
     pub session: bool,
-    /// Whether a session has to be opened first, and that is what is asked now.
+    /// Whether the current attempt opens the session that the request needs.
     pub opening: bool,
-    /// When it was asked first, in microseconds.
+    /// The time of the first attempt, in microseconds.
     pub called_us: u64,
-    /// When the client stops waiting and does something.
+    /// When the current timeout or pause ends, in microseconds.
     pub wake_us: u64,
-    /// Whether it waits for an answer; else it pauses before it asks again.
+    /// True while the client awaits an answer, false while it pauses before a retry.
     pub asked: bool,
-    /// How often nobody answered: each time some server may have taken the request all the same.
+    /// How many attempts timed out. A server may have accepted any of them.
     pub unanswered: u32,
-    /// Whom it believed to lead when it began.
+    /// The presumed leader when the request began.
     pub believed: ServerId,
-    /// How often it has asked.
+    /// The number of attempts so far.
     pub attempts: u32,
-    /// When it last retried without a pause, in microseconds, and how often at that instant.
+    /// The time of the last immediate retry, and the number of retries at that time.
     at_once: (u64, u32),
-    /// The event in which it asked last.
+    /// The event of the latest attempt.
     pub cause: EventId,
 }
 
@@ -87,17 +87,18 @@ impl Call {
         if before < AT_ONCE_MAX {
             return Next::Ask;
         }
+
         (self.asked, self.wake_us) = (false, now_us + pause_us);
         Next::Wait
     }
 }
 
-/// What a client goes by.
+/// The parameters by which a client retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Manners {
     /// How many servers there are.
     pub servers: u8,
-    /// How long it pauses after a refusal, in microseconds.
+    /// The pause after a refusal, in microseconds.
     pub pause_us: u64,
     /// How long a whole request may take before it is given up, in microseconds.
     pub most_us: u64,
@@ -106,9 +107,9 @@ pub struct Manners {
 /// What a client does next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// It asks its target now.
+    /// Send the request to the target now.
     Ask,
-    /// It waits, for an answer or before it asks again.
+    /// Wait for an answer, or for the end of a pause.
     Wait,
     /// The request is over.
     Over,
@@ -130,12 +131,13 @@ impl Client {
         }
     }
 
-    /// Takes the next request from the queue, if none is under way. Whether there is one to ask.
+    /// Starts the next queued request, unless one is active. Returns whether a request was started.
     pub fn begin(&mut self, now_us: u64, cause: EventId) -> bool {
         if self.call.is_some() {
             return false;
         }
         let Some(Wish { op, to, mode }) = self.queue.pop_front() else { return false };
+
         self.serial += 1;
         let believed = self.target;
         self.target = to.unwrap_or(believed);
@@ -157,9 +159,8 @@ impl Client {
         true
     }
 
-    /// An answer has come. A request that has taken its time is given up where it would be asked again at
-    /// once: else a client whose sessions keep ending, or who is sent from one server to the next, would ask
-    /// for ever.
+    /// Handles a server's answer. A request past its deadline is abandoned instead of retried, since endless
+    /// redirects or expiring sessions would otherwise keep it alive for ever.
     pub fn hear(
         &mut self,
         from: ServerId,
@@ -185,7 +186,7 @@ impl Client {
     ) -> Next {
         let Some(call) = self.call.as_mut().filter(|call| call.serial == serial) else { return Next::Wait };
         match answer {
-            // A late no of one who was asked before says nothing about what the last one does.
+            // Ignore a late refusal of an earlier attempt: the current target may still accept.
             Answer::NotLeader(_) | Answer::Erased if call.asked && from != self.target => Next::Wait,
             Answer::Done(_) if call.opening => {
                 self.target = from;
@@ -195,7 +196,7 @@ impl Client {
             }
             Answer::Done(Output::NoSession | Output::Outdated) => self.lose_session(now_us),
             Answer::Done(output) => {
-                // Some reads are answered by anyone, so the answer says nothing about who leads.
+                // Any server can answer these reads, so the sender need not be the leader.
                 let by_anyone = matches!(call.mode, ReadMode::Local | ReadMode::Follower);
                 self.target = if by_anyone { call.believed } else { from };
                 self.finish(Outcome::Done(output), now_us);
@@ -214,8 +215,8 @@ impl Client {
         }
     }
 
-    /// Its session has ended (D6.3). If the command was sent more than once, it may have taken effect
-    /// before that, and nobody can tell; else it was not, and can be asked in a new session.
+    /// Handles an expired session (D6.3). If an earlier attempt went unanswered, it may have taken effect, so
+    /// the outcome is unknown. Otherwise the request is retried in a new session.
     fn lose_session(&mut self, now_us: u64) -> Next {
         self.has_session = false;
         if self.call.as_ref().is_some_and(|call| call.unanswered > 0) {
@@ -226,7 +227,7 @@ impl Client {
         Next::Ask
     }
 
-    /// What is asked next is another command for the session.
+    /// Gives the active request a new serial number, so that the session treats it as a new command.
     fn renumber(&mut self) {
         self.serial += 1;
         if let Some(call) = &mut self.call {
@@ -234,22 +235,24 @@ impl Client {
         }
     }
 
-    /// It has waited long enough. It gives up when the whole request has taken `most_us`.
+    /// Handles the end of a timeout or pause. Gives up once the whole request has taken `most_us`.
     pub fn wake(&mut self, servers: u8, now_us: u64, most_us: u64) -> Next {
         let Some(call) = &mut self.call else { return Next::Wait };
         if call.asked {
-            // A session that was opened in vain is no command that may have taken effect.
+            // A timeout while opening a session does not count: that attempt did not carry the command.
             call.unanswered += u32::from(!call.opening);
             self.target = after(self.target, servers);
         }
         if self.gives_up(most_us, now_us) { Next::Over } else { Next::Ask }
     }
 
-    /// Gives the request up, if it has taken `most_us`. If some server may have taken it, its outcome is unknown.
+    /// Abandons the request if it has taken `most_us`, and returns whether it did. The outcome is unknown if
+    /// a server may have accepted the request.
     fn gives_up(&mut self, most_us: u64, now_us: u64) -> bool {
         let Some(call) = self.call.as_ref().filter(|call| now_us - call.called_us >= most_us) else {
             return false;
         };
+
         let outcome = if call.unanswered > 0 { Outcome::Unknown } else { Outcome::Failed };
         self.finish(outcome, now_us);
         true
@@ -266,6 +269,7 @@ impl Client {
         if self.finished.len() == REMEMBERED {
             self.finished.pop_front();
         }
+
         self.finished.push_back(Finished {
             client: self.id,
             serial: call.serial,

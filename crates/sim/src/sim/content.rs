@@ -1,22 +1,23 @@
-//! What a message says, between servers or between a client and a server, and why it may never arrive.
+//! The contents of network packets (Raft messages, client requests and replies), and the reasons for dropping
+//! a packet.
 
 use crate::kv::{Op, Output};
 use crate::raft::{Message, ReadMode, ServerId};
 use serde::{Deserialize, Serialize};
 
-/// What travels.
+/// The payload of a network packet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Content {
-    /// From server to server.
+    /// A Raft message between two servers.
     Raft(Message),
-    /// A client asks.
+    /// A client's request to a server.
     Request {
-        /// The client's number for what it asks; a retry bears the same one.
+        /// The request's serial number, which retries repeat.
         serial: u32,
-        /// What it asks.
+        /// The requested operation.
         op: Op,
-        /// Whether it asks within a session, so that it takes effect at most once (D6.3).
+        /// Whether the request belongs to a session, so that it takes effect at most once (D6.3).
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         session: bool,
         /// How a read is to be answered (D6.4).
@@ -25,9 +26,9 @@ pub enum Content {
     },
     /// A server answers a client.
     Response {
-        /// Which request is answered.
+        /// The serial number of the request.
         serial: u32,
-        /// The answer.
+        /// The result, or the reason for refusing.
         answer: Answer,
     },
 }
@@ -36,15 +37,15 @@ fn is_log(mode: &ReadMode) -> bool {
     *mode == ReadMode::Log
 }
 
-/// What a server answers to a client.
+/// A server's reply to a client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Answer {
-    /// It is committed and applied; that is what the store said.
+    /// The request succeeded, with this output of the state machine.
     Done(Output),
-    /// Nothing was done: this server does not lead. It may know who does.
+    /// The server is not the leader. It names the leader if it knows one.
     NotLeader(Option<ServerId>),
-    /// Nothing will come of it: another entry was committed in its place.
+    /// The request's entry was overwritten: another entry was committed at its index.
     Erased,
 }
 
@@ -52,12 +53,12 @@ pub enum Answer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum DropReason {
-    /// By the chance that the link has for it.
+    /// Random loss on the link.
     Lost,
-    /// The link was cut, when it left or when it would have arrived.
+    /// The link was cut when the message was sent, or when it would have arrived.
     Cut,
     /// The receiver is down.
     Down,
-    /// Somebody took it away.
+    /// An action dropped the message.
     ByHand,
 }

@@ -1,55 +1,56 @@
-//! A server's disk: what is on it, and the writes that are under way.
+//! A server's simulated disk: its durable state and the writes in progress.
 
 use super::event::EventId;
 use super::rng::{Purpose, Seed, draw, within};
 use crate::raft::{Durable, Index, ServerId, Term, TimerRange, Token, Write};
 use std::collections::VecDeque;
 
-/// Draws for writes are named by the bucket of their start, of this many microseconds.
+/// The width of the time buckets that key the random duration of a write, in microseconds.
 const BUCKET_US: u64 = 1024;
 
-/// A disk. Writes become durable one after the other, in the order in which they were asked for.
+/// A simulated disk. Writes become durable in the order in which they began.
 #[derive(Clone, Debug)]
 pub struct Disk {
     seed: Seed,
     server: ServerId,
-    /// What a crash leaves.
+    /// The state that survives a crash.
     pub durable: Durable,
-    /// What a crash loses.
+    /// The writes in progress, which a crash loses.
     pub queue: VecDeque<Pending>,
-    /// Whether it acknowledges writes before they are done. No such disk is in Raft's fault model.
+    /// Whether the disk acknowledges writes before they are durable. That is outside Raft's fault model.
     pub lies: bool,
-    /// How long a write takes on this disk. None: as long as on any other ([`super::Options::fsync`]).
+    /// How long a write takes on this disk. Defaults to [`super::Options::fsync`].
     pub fsync: Option<TimerRange>,
-    /// No write becomes durable before then, in microseconds. It stalls while that lies ahead.
+    /// The end of the disk's stall, in microseconds. No write becomes durable earlier.
     pub stalls_until_us: u64,
-    /// What it pretends to hold, and what it still has to write for that to be true.
+    /// For a lying disk: the state that it has acknowledged, and the acknowledged writes that are not durable
+    /// yet.
     pretended: Option<Box<(Durable, VecDeque<Pending>)>>,
-    /// The bucket of the last write, and how many began in it before.
+    /// The time bucket of the last write, and how many earlier writes began in that bucket.
     last: (u64, u64),
 }
 
-/// How long a disk that lies keeps in its cache what it says is written, in microseconds.
+/// How long a lying disk caches an acknowledged write before it is durable, in microseconds.
 const CACHED_US: u64 = 1_000_000;
 
 /// Where a log ends: the index and the term of its last entry.
 pub type LogEnd = (Index, Term);
 
-/// A write under way.
+/// A disk write in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pending {
-    /// What is written.
+    /// The data to write.
     pub write: Write,
-    /// When it was asked for, in microseconds.
+    /// When the write began, in microseconds.
     pub from_us: u64,
-    /// When it will be durable, in microseconds.
+    /// When the write will be durable, in microseconds.
     pub done_us: u64,
-    /// The event that asked for it.
+    /// The event that began the write.
     pub cause: EventId,
 }
 
 impl Disk {
-    /// A disk with this on it.
+    /// Creates an idle disk that holds `durable`.
     #[must_use]
     pub fn new(seed: Seed, server: ServerId, durable: Durable) -> Disk {
         Disk {
@@ -65,13 +66,14 @@ impl Disk {
         }
     }
 
-    /// Begins a write, which takes as long as `common` says unless this disk has a range of its own.
+    /// Begins a write. Its duration is sampled from the disk's own range, or else from `common`.
     pub fn begin(&mut self, write: Write, common: TimerRange, now_us: u64, cause: EventId) {
         let fsync = self.fsync.unwrap_or(common);
         let bucket = now_us / BUCKET_US;
         self.last = if self.last.0 == bucket { (bucket, self.last.1 + 1) } else { (bucket, 0) };
         let draw = draw(self.seed, Purpose::Fsync, u64::from(self.server.number()), bucket, self.last.1);
         let takes_us = within(draw, fsync.min_us, fsync.max_us);
+
         let before = self.queue.back().map_or(0, |earlier| earlier.done_us);
         self.queue.push_back(Pending {
             write,
@@ -88,8 +90,8 @@ impl Disk {
         self.queue.front().map(|pending| pending.done_us)
     }
 
-    /// Makes the next write durable. Returns its token, the event that asked for it, and where the log
-    /// ends that it wrote.
+    /// Completes the next write. Returns its token, the event that began it, and the end of the log that it
+    /// wrote.
     pub fn finish(&mut self, now_us: u64) -> Option<(Token, EventId, Option<LogEnd>)> {
         let pending = self.queue.pop_front()?;
         let (token, cause) = (pending.write.token, pending.cause);
@@ -97,7 +99,7 @@ impl Disk {
         Some((token, cause, last))
     }
 
-    /// Says that a write is done, and does it later.
+    /// Acknowledges a write, but only puts it into the cache.
     fn pretend(&mut self, pending: Pending, now_us: u64) -> Option<LogEnd> {
         self.flush(now_us);
         let durable = &self.durable;
@@ -108,7 +110,7 @@ impl Disk {
         last
     }
 
-    /// From now on it lies, or tells the truth; then it first does all that it has said was done.
+    /// Sets whether the disk acknowledges writes early. Turning that off flushes the cache.
     pub fn set_lies(&mut self, lies: bool) {
         self.lies = lies;
         if !lies {
@@ -116,7 +118,7 @@ impl Disk {
         }
     }
 
-    /// Until then no write becomes durable: neither what is under way nor what begins meanwhile.
+    /// Keeps current and new writes from becoming durable before `until_us`.
     pub fn stall(&mut self, until_us: u64) {
         self.stalls_until_us = until_us;
         let cached = self.pretended.iter_mut().flat_map(|pretended| &mut pretended.1);
@@ -125,12 +127,12 @@ impl Disk {
         }
     }
 
-    /// Another disk, empty but for this, in the place of the lost one. It is as fast as any other.
+    /// Swaps in a new disk that holds `durable`, with the default speed and no stall.
     pub fn replace(&mut self, durable: Durable) {
         (self.durable, self.fsync, self.stalls_until_us) = (durable, None, 0);
     }
 
-    /// Does what it has said was done, as far as there was time.
+    /// Makes the cached writes durable that are due by `now_us`.
     fn flush(&mut self, now_us: u64) {
         let Some(pretended) = &mut self.pretended else { return };
         while let Some(pending) = pretended.1.pop_front_if(|pending| pending.done_us <= now_us) {
@@ -148,14 +150,14 @@ impl Disk {
         self.queue.clear();
     }
 
-    /// The entries of the write under way, if it writes some.
+    /// Returns the number of log entries in the oldest unfinished write.
     #[must_use]
     pub fn writing_entries(&self) -> usize {
         let suffix = self.queue.front().and_then(|pending| pending.write.log.as_ref());
         suffix.map_or(0, |suffix| suffix.entries.len())
     }
 
-    /// A crash in the middle of the write under way.
+    /// Simulates a crash that leaves the current write partly done.
     pub fn tear(&mut self, now_us: u64) {
         self.flush(now_us);
         if let Some(pending) = self.queue.front()

@@ -1,4 +1,4 @@
-//! What happened: one entry of the trace for each thing that the world did.
+//! Events, which record each step of the simulation, and the hash that fingerprints a run.
 
 use super::action::{Action, Refusal};
 use super::content::{Content, DropReason};
@@ -16,33 +16,33 @@ use std::sync::Arc;
 #[serde(transparent)]
 pub struct EventId(pub u64);
 
-/// One thing that happened.
+/// The record of one step of the simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
-    /// Its number.
+    /// The event's position in the run.
     pub id: EventId,
-    /// When, in microseconds from the start.
+    /// The virtual time, in microseconds from the start.
     pub at_us: u64,
-    /// What.
+    /// The kind of event, with its details.
     pub what: What,
-    /// The server that it happened to, if it happened to one.
+    /// The server that took the step, if any.
     pub server: Option<ServerId>,
-    /// The events without which it would not have happened, or not then.
+    /// The earlier events that caused this one or determined its time.
     pub causes: [Option<EventId>; 2],
-    /// What the server decided, in order.
+    /// The rule checks that the server made, in order.
     pub guards: Guards,
-    /// The server before and after.
+    /// The server's state before and after the event.
     pub change: Option<Change>,
-    /// The messages that left.
+    /// The messages sent in this event.
     pub sent: Sent,
     /// How many messages wait for the disk because of this event.
     pub waiting: u32,
-    /// The write that was asked for.
+    /// The disk write that began in this event. A guest's step has a reserved token here instead.
     pub wrote: Option<Token>,
-    /// What a client now knows.
+    /// The client request that ended in this event.
     pub finished: Option<Box<Finished>>,
-    /// Where links were cut or mended: all that are cut from now on.
+    /// If the event cut or repaired links, all links that are now cut.
     #[serde(skip)]
     pub cuts: Option<Box<Cuts>>,
     /// If the event set options, those that were in force before.
@@ -68,7 +68,7 @@ impl Event {
         self.wrote == Some(Token(0)) || self.is_black_box_step()
     }
 
-    /// An event that has just begun.
+    /// Creates an event that has no effects yet.
     #[inline]
     pub(super) fn new(
         id: EventId,
@@ -95,8 +95,7 @@ impl Event {
         }
     }
 
-    /// Whether a schedule did it: an action that has a cause, while nothing in the run is the cause of what
-    /// somebody does.
+    /// Whether this is an action of a fault schedule. Only those actions have a cause within the run.
     #[must_use]
     pub fn is_scheduled(&self) -> bool {
         matches!(self.what, What::Acted { .. }) && self.causes[0].is_some()
@@ -111,7 +110,7 @@ impl Event {
     }
 }
 
-/// The decision by which a vote or a pre-vote was refused, if it was.
+/// Returns the rule check that made a server refuse a vote or pre-vote, if any.
 #[must_use]
 pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
     use Rule::*;
@@ -120,7 +119,7 @@ pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
     guards.iter().find(|guard| gates.contains(&guard.rule) && guard.refused())
 }
 
-/// The decisions of an event. Events that decided the same share them, and an empty list costs nothing.
+/// The rule checks of an event. Equal lists can share their memory, and an empty list allocates nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Guards(Option<Arc<[Guard]>>);
 
@@ -144,18 +143,18 @@ impl Serialize for Guards {
     }
 }
 
-/// The messages that left in an event, in their order. Mostly there is one, and that takes no memory of its own.
+/// The messages sent in an event, in order. The common case of one message allocates nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Sent {
     /// One message.
     One([PacketName; 1]),
-    /// None, or several.
+    /// No message, or more than one.
     Several(Vec<PacketName>),
 }
 
 impl Sent {
-    /// Notes that one more has left.
+    /// Appends a sent message.
     pub fn push(&mut self, name: PacketName) {
         match self {
             Sent::One([first]) => *self = Sent::Several(vec![*first, name]),
@@ -182,106 +181,106 @@ impl Deref for Sent {
     }
 }
 
-/// What happened.
+/// The kind of an event, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum What {
-    /// Somebody acted, or tried to; or a schedule did, and then the event that set it is the cause.
+    /// An action was attempted. For a scheduled fault, the cause is the event that set the schedule.
     Acted {
-        /// What was done.
+        /// The attempted action.
         action: Action,
-        /// Why nothing came of it, if nothing did.
+        /// The reason, if the action was refused.
         refused: Option<Refusal>,
     },
     /// A timer ran out.
     Fired {
-        /// Which.
+        /// The expired timer.
         timer: Timer,
     },
     /// A message arrived.
     Delivered {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
-        /// What it says.
+        /// The message's payload.
         content: Content,
     },
     /// A message did not arrive.
     Dropped {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
-        /// What it would have said.
+        /// The lost payload.
         content: Content,
-        /// Why.
+        /// Why the message was dropped.
         reason: DropReason,
     },
-    /// A message has come to a paused server, and waits in front of it.
+    /// A message reached a paused server, and waits in its inbox.
     Queued {
-        /// Its name.
+        /// The message's name.
         message: PacketName,
-        /// What it says.
+        /// The message's payload.
         content: Content,
     },
     /// A write is on the disk.
     Synced {
-        /// Which.
+        /// Identifies the write.
         token: Token,
     },
-    /// A client waited long enough, and asks again or gives up.
+    /// A client's timeout or pause ended, so it retries or gives up.
     Woke {
-        /// Which client.
+        /// The client's id.
         client: ClientId,
-        /// For which of its requests.
+        /// The request's serial number.
         serial: u32,
-        /// Whether it had waited in vain for an answer; else it had paused before asking again.
+        /// True after a timeout, false after a pause between attempts.
         timed_out: bool,
     },
-    /// The background client asks for something new, if it is idle.
+    /// A background client's turn came. It sends a new request if it is idle.
     Ticked {
-        /// Which client.
+        /// The client's id.
         client: ClientId,
     },
 }
 
-/// A server before and after an event. Most events leave it as it was, so they share what is told of it.
+/// A server's state before and after an event. Most events change nothing, so they share one summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Change {
-    /// As it was.
+    /// The state before the event.
     pub before: Arc<Brief>,
-    /// As it is.
+    /// The state after the event.
     pub after: Arc<Brief>,
-    /// From which index on the log was written to.
+    /// The first log index that the event wrote, if any.
     pub log_from: Option<Index>,
 }
 
 impl Change {
-    /// A server that stays as it is.
+    /// Creates a change whose two states are equal.
     pub(super) fn none(before: Arc<Brief>) -> Change {
         Change { after: Arc::clone(&before), before, log_from: None }
     }
 }
 
-/// A server's state in brief.
+/// A summary of a server's state, without its log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Brief {
-    /// Whether it runs (paused or not), or has crashed.
+    /// False if the server has crashed. A paused server is up.
     pub up: bool,
-    /// Whether it is paused.
+    /// Whether the server is paused.
     pub paused: bool,
-    /// What it is.
+    /// The server's role.
     pub role: RoleName,
     /// currentTerm.
     pub term: Term,
     /// votedFor.
     pub voted_for: Option<ServerId>,
-    /// Who leads, as far as it knows.
+    /// The leader, as far as this server knows.
     pub leader: Option<ServerId>,
     /// Index of the last entry.
     pub last_index: Index,
     /// Term of the last entry.
     pub last_term: Term,
-    /// Up to here the log is on disk.
+    /// The last log index that is on disk.
     pub durable_index: Index,
     /// commitIndex.
     pub commit: Index,
@@ -289,74 +288,75 @@ pub struct Brief {
     pub applied: Index,
     /// The index of the first entry that the log still has: the one after its snapshot (§7).
     pub first_index: Index,
-    /// The configuration that it goes by (§6).
+    /// The configuration that the server uses (§6).
     pub configuration: Configuration,
-    /// To whom it hands its leadership over (D3.10).
+    /// The target of a leadership transfer in progress (D3.10).
     pub transferring: Option<ServerId>,
 }
 
-/// What a client knows about a request that it no longer waits for.
+/// A client request that has ended, with its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Finished {
-    /// Which client.
+    /// The client's id.
     pub client: ClientId,
-    /// Its number for the request.
+    /// The request's serial number.
     pub serial: u32,
-    /// What it had asked.
+    /// The requested operation.
     pub op: Op,
-    /// When it asked first, in microseconds.
+    /// The time of the first attempt, in microseconds.
     pub called_us: u64,
-    /// When it knew, in microseconds.
+    /// When the client got its answer or gave up, in microseconds.
     pub returned_us: u64,
-    /// What it knows.
+    /// How the request ended.
     pub outcome: Outcome,
 }
 
-/// What a client knows about a request.
+/// How a request ended, from the client's point of view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Outcome {
-    /// It was done, and this is the answer.
+    /// The request succeeded with this output.
     Done(Output),
-    /// It was not done and never will be.
+    /// The request has not taken effect, and never will.
     Failed,
-    /// Nobody answered: it may have been done, may be done later, or never.
+    /// An attempt went unanswered: the request may have taken effect, or may do so later.
     Unknown,
 }
 
-/// What whoever checks a run needs to know about a step, whether or not a trace is kept.
+/// The facts about a step that the checker needs. They are reported even if no [`Event`] is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stepped<'a> {
     /// The number of the event.
     pub event: EventId,
-    /// The server that it happened to.
+    /// The server that took the step, if any.
     pub server: Option<ServerId>,
-    /// The client that asked for something, or was told something.
+    /// The client that took part in the step, if any.
     pub client: Option<ClientId>,
-    /// Whether somebody acted on the world, and did not only ask for something.
+    /// Whether the step was a successful action, other than a client's command or a request for a snapshot.
     pub acted: bool,
-    /// From which index on that server's log was written to.
+    /// The first index of the server's log that the step wrote, if any.
     pub log_from: Option<Index>,
-    /// Whether the server has begun a new life: commitIndex and lastApplied start again.
+    /// Whether the server booted or restarted, which resets commitIndex and lastApplied.
     pub reborn: bool,
-    /// The commands of sessions that its state machine carried out.
+    /// The session commands that the server's state machine executed.
     pub took_effect: &'a [TookEffect],
 }
 
-/// A command of a client's session that a state machine carried out, and did not answer from memory (D6.3).
+/// A session command that a state machine executed, instead of answering it from the session's cached reply
+/// (D6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TookEffect {
-    /// The index of its entry.
+    /// The command's log index.
     pub index: Index,
-    /// Whose command it was.
+    /// The client that sent the command.
     pub client: ClientId,
-    /// The client's number for it.
+    /// The command's serial number.
     pub serial: u32,
 }
 
-/// A fingerprint of facts in a fixed encoding: little words, one after the other. It is the same on
-/// 32 and 64 bits, and has nothing to do with [`std::hash::Hash`].
+/// A running hash of 64-bit words, which fingerprints a run. Unlike [`std::hash::Hash`], it is the same on
+/// 32-bit and 64-bit targets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Digest(pub u64);
 
@@ -367,14 +367,14 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// Takes in one number.
+    /// Hashes one word.
     #[inline]
     pub fn word(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         self.0 = mixed ^ (mixed >> 29);
     }
 
-    /// Takes in bytes, with their number.
+    /// Hashes the length of `bytes`, and then the bytes.
     pub fn bytes(&mut self, bytes: &[u8]) {
         self.word(bytes.len() as u64);
         for chunk in bytes.chunks(8) {

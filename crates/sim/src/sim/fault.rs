@@ -1,33 +1,34 @@
-//! What can go wrong by itself: the faults that a schedule brings about.
+//! The kinds of fault that a schedule can inject periodically.
 
 use super::presets::LinkPreset;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// What a schedule does each time. Servers, links and groups are drawn by name.
+/// The fault that a schedule injects in each period. If the schedule has a duration, the fault is undone
+/// after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Fault {
-    /// A random server that runs crashes. In time it restarts.
+    /// A random running server crashes.
     Crash,
-    /// The server that leads crashes. In time it restarts.
+    /// The leader crashes.
     CrashLeader,
-    /// A random server that runs stands still. In time it goes on.
+    /// A random running server is paused.
     Pause,
-    /// A random link is cut in one direction. In time it is mended.
+    /// A random link is cut in one direction.
     Cut,
-    /// The network falls apart into two random halves. In time all links are mended.
+    /// The network splits into two random halves. Undoing this repairs all links.
     Partition,
-    /// Links fail in a way that has a name. In time all links are mended.
+    /// Links fail in a named pattern. Undoing this repairs all links.
     Links(LinkPreset),
     /// The leader is asked to hand its leadership over to another voter (D3.10).
     Transfer,
-    /// A random server's disk stands still for that long.
+    /// A random server's disk stalls.
     StallDisk,
 }
 
 impl Fault {
-    /// All of them but [`Fault::Links`], of which there is one for each [`LinkPreset`].
+    /// All faults except [`Fault::Links`], of which there is one for each [`LinkPreset`].
     pub const PLAIN: [Fault; 7] = [
         Fault::Crash,
         Fault::CrashLeader,
@@ -38,7 +39,7 @@ impl Fault {
         Fault::StallDisk,
     ];
 
-    /// Its name in files and in the console.
+    /// The fault's name in files and in the console.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -53,8 +54,8 @@ impl Fault {
         }
     }
 
-    /// The number by which its draws are named; one schedule of each number can run. Part of the semantics
-    /// version.
+    /// Identifies the kind of fault, of which one schedule can run at a time. The number keys the schedule's
+    /// random samples, so changing it changes how recordings replay.
     #[must_use]
     pub fn number(self) -> u64 {
         match self {
@@ -69,7 +70,7 @@ impl Fault {
         }
     }
 
-    /// Whether it can be for a time only.
+    /// Whether the fault can be given a duration.
     #[must_use]
     pub fn ends(self) -> bool {
         self != Fault::Transfer

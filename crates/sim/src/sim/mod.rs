@@ -1,8 +1,9 @@
-//! The world: virtual time, a network, disks, servers and clients. It knows no check and no page.
+//! The simulated world: virtual time, a network, disks, servers and clients. It does not depend on the
+//! checker or the page.
 //!
 //! **The world depends on nothing but its setup and the actions done to it.** Time is a number of
-//! microseconds, what happens next is found by one fixed order ([`World::step`]), and whatever is left
-//! to chance is drawn by name ([`draw()`]).
+//! microseconds, events happen in a fixed order ([`World::step`]), and every random value is a hash of the
+//! seed and a key ([`draw()`]).
 
 mod action;
 mod bootstrap;

@@ -1,11 +1,11 @@
-//! The names by which clients, the ends of links and messages are known, in a run and in files.
+//! Identifiers of clients, network endpoints and packets, and their text form.
 
 use crate::i18n::{Arg, say};
 use crate::raft::{MAX_SERVERS, ServerId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A client, C1 to C6. C1 is the person's; the others are the background workload's.
+/// A client's id, C1 to C6. C1 sends the user's requests; the others run the background workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u8);
 
@@ -26,7 +26,7 @@ pub enum Endpoint {
 }
 
 impl Endpoint {
-    /// A number from 0 to 15 that is this endpoint's alone: 1 to 9 for servers, from 10 for clients.
+    /// Returns a unique four-bit code: 1 to 9 for servers, from 10 for clients.
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
@@ -35,7 +35,7 @@ impl Endpoint {
         }
     }
 
-    /// The server, if it is one.
+    /// Returns the server's id, or `None` for a client.
     #[must_use]
     pub fn server(self) -> Option<ServerId> {
         match self {
@@ -82,7 +82,7 @@ impl std::str::FromStr for ClientId {
     }
 }
 
-/// In files and in messages they stand by their names.
+/// Makes ids appear in their text form in JSON and in translated messages.
 macro_rules! as_text {
     ($($type:ty),+) => {
         $(impl Serialize for $type {
@@ -107,17 +107,17 @@ macro_rules! as_text {
 }
 as_text!(ClientId, Endpoint, PacketName);
 
-/// What a message is known by: the link, the moment of its sending, and which of that moment. Names
-/// survive branching: dropping one message renames no other.
+/// Identifies a message by its link, its send time and its ordinal at that time. Names are stable across
+/// branches: dropping one message renames no other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PacketName {
-    /// Who sent it.
+    /// The sender.
     pub from: Endpoint,
-    /// Who is to receive it.
+    /// The receiver.
     pub to: Endpoint,
-    /// When it left, in microseconds.
+    /// The send time, in microseconds.
     pub sent_us: u64,
-    /// Which of those that left on this link at that moment, from 0.
+    /// The ordinal among the messages sent on this link at that time, from 0.
     pub k: u32,
     /// 0 for the message itself, from 1 for copies of it.
     pub copy: u8,

@@ -1,4 +1,4 @@
-//! The network: who can talk, and messages on their way.
+//! The simulated network: link settings, cut links and messages in flight.
 
 use super::content::{Content, DropReason};
 use super::event::EventId;
@@ -7,26 +7,26 @@ use super::options::Link;
 use super::rng::{Draws, Purpose, Seed, happens};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Packet {
-    /// Its name.
+    /// The message's unique name.
     pub name: PacketName,
-    /// When it arrives, in microseconds. A held message has no arrival until it is released.
+    /// The arrival time, in microseconds. A held message does not arrive until it is released.
     pub arrives_us: u64,
-    /// The event that sent it.
+    /// The event that produced the message.
     pub cause: EventId,
-    /// The event without which it would have left later: the write that it waited for.
+    /// The completed disk write that the message had to wait for, if any.
     pub also: Option<EventId>,
-    /// What it says.
+    /// The message's payload.
     pub content: Content,
-    /// Whether it is held.
+    /// Whether the message is held back until an action releases it.
     pub held: bool,
-    /// Whether, and why, it is already known that it will not arrive.
+    /// The reason, if it was decided at send time that the message will be dropped.
     pub doomed: Option<DropReason>,
 }
 
-/// How many messages left on one link in a bucket, for names and draws.
+/// Counts the messages sent on one link in the current time bucket, for their names and random samples.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Count {
     link: u8,
@@ -35,11 +35,11 @@ struct Count {
     at_instant: u32,
 }
 
-/// Draws for messages are named by the bucket of their sending, of this many microseconds.
+/// The width of the time buckets that key a message's random samples, in microseconds.
 const BUCKET_US: u64 = 1024;
 
-/// The cuts of a partition, by sender ([`ServerId::slot`]): everyone is cut off from whoever is in no
-/// common group with it. Who is in no group is alone.
+/// Returns the links that a partition cuts: for each sender ([`ServerId::slot`]), the servers that share no
+/// group with it. A server in no group is isolated.
 #[must_use]
 pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SERVERS as usize] {
     let mut cuts = [ServerSet::EMPTY; MAX_SERVERS as usize];
@@ -50,10 +50,12 @@ pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SER
         }
         cuts[id.slot()] = all.minus(heard);
     }
+
     cuts
 }
 
-/// A message in flight, in brief. A search reads these, and only the messages on the link in question.
+/// A small index entry for a packet in flight. Lookups scan these, and read only the packets on the wanted
+/// link.
 #[derive(Clone, Copy, Debug, Default)]
 struct Flight {
     arrives_us: u64,
@@ -61,17 +63,17 @@ struct Flight {
     link: u8,
 }
 
-/// One number for each direction between two endpoints.
+/// Packs the two endpoints of a directed link into one byte.
 fn link_code(from: Endpoint, to: Endpoint) -> u8 {
     from.code() << 4 | to.code()
 }
 
-/// Messages in the order of their arrival. Of those that arrive at one time, the one sent first comes first.
+/// Messages sorted by arrival time, and then by the order of sending.
 #[derive(Clone, Debug, Default)]
 struct Arrivals {
-    /// A new one finds its place from the end, which is near.
+    /// Insertion searches from the end, since new messages tend to arrive last.
     list: Vec<Flight>,
-    /// How many of them, at the beginning of the list, are over. They leave it together.
+    /// How many entries at the front have already arrived. They are removed in batches.
     past: usize,
 }
 
@@ -90,7 +92,7 @@ impl Arrivals {
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn insert(&mut self, flight: Flight) {
-        // Pushing the flight itself would wait for its time to be drawn.
+        // Push a placeholder, so that the CPU need not wait for the arrival time to be computed.
         self.list.push(Flight::default());
         let coming = &mut self.list[self.past..];
         let mut place = coming.len() - 1;
@@ -98,6 +100,7 @@ impl Arrivals {
             coming[place] = coming[place - 1];
             place -= 1;
         }
+
         coming[place] = flight;
     }
 
@@ -118,7 +121,7 @@ impl Arrivals {
     }
 }
 
-/// The draws that decide what becomes of a message.
+/// The random sources for a message's latency, loss and duplication.
 #[derive(Clone, Copy, Debug)]
 struct Fate {
     latency: Draws,
@@ -127,28 +130,28 @@ struct Fate {
     copy_latency: Draws,
 }
 
-/// The network.
+/// The simulated network between all servers and clients.
 #[derive(Clone, Debug)]
 pub struct Network {
     draws: Fate,
-    /// How messages travel where a link has no setting of its own.
+    /// The settings of links that have no override.
     pub default: Link,
-    /// By sender and receiver: the settings that links have of their own. Empty, where none has one.
+    /// Overrides of link settings, by sender and receiver. Empty until the first is set.
     links: Vec<[Option<Link>; MAX_SERVERS as usize]>,
-    /// By sender: who does not hear it.
+    /// For each sender, the servers that it cannot reach.
     cuts: [ServerSet; MAX_SERVERS as usize],
-    /// Messages on their way, in no order, with holes.
+    /// The messages in flight, unordered. `free` lists the empty slots.
     slots: Vec<Option<Packet>>,
     free: Vec<u32>,
-    /// Their arrivals, without held messages.
+    /// The arrival order of the messages that are not held.
     queue: Arrivals,
     held: Vec<Flight>,
-    /// The bucket in which a message was sent last, and what was sent in it.
+    /// The time bucket of the last send, and each link's counts in that bucket.
     counts: (u64, Vec<Count>),
 }
 
 impl Network {
-    /// A network without a message.
+    /// Creates an empty, fully connected network.
     #[must_use]
     pub fn new(seed: Seed, default: Link) -> Network {
         Network {
@@ -169,7 +172,7 @@ impl Network {
         }
     }
 
-    /// How messages travel in this direction.
+    /// Returns the effective settings of a directed link.
     #[must_use]
     pub fn link(&self, from: Endpoint, to: Endpoint) -> Link {
         match (from, to) {
@@ -178,19 +181,19 @@ impl Network {
         }
     }
 
-    /// The setting that this direction has of its own, if it has one.
+    /// Returns the override for a directed link, if it has one.
     #[must_use]
     pub fn own_link(&self, from: ServerId, to: ServerId) -> Option<Link> {
         self.links.get(from.slot())?[to.slot()]
     }
 
-    /// From now on messages travel like this in this direction.
+    /// Overrides the settings of a directed link.
     pub fn set_link(&mut self, from: ServerId, to: ServerId, link: Link) {
         self.links.resize(MAX_SERVERS as usize, Default::default());
         self.links[from.slot()][to.slot()] = Some(link);
     }
 
-    /// Whether `to` does not hear `from`. Clients hear and are heard by everyone.
+    /// Whether the link from `from` to `to` is cut. Clients' links never are.
     #[must_use]
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         match (from, to) {
@@ -205,23 +208,23 @@ impl Network {
         self.cuts.iter().any(|cut| !cut.is_empty())
     }
 
-    /// By sender ([`ServerId::slot`]): who does not hear it.
+    /// Returns, for each sender ([`ServerId::slot`]), the servers that it cannot reach.
     #[must_use]
     pub fn cuts(&self) -> &[ServerSet; MAX_SERVERS as usize] {
         &self.cuts
     }
 
-    /// Puts other cuts in place of those that are.
+    /// Replaces the set of cut links.
     pub fn set_cuts(&mut self, cuts: [ServerSet; MAX_SERVERS as usize]) {
         self.cuts = cuts;
     }
 
-    /// The messages on their way, held ones included, in no particular order.
+    /// Returns the messages in flight, including held ones, in no particular order.
     pub fn packets(&self) -> impl Iterator<Item = &Packet> {
         self.slots.iter().flatten()
     }
 
-    /// How many messages are on their way and not held.
+    /// Counts the messages in flight that are not held.
     #[must_use]
     pub fn flying(&self) -> usize {
         self.queue.coming().len()
@@ -232,12 +235,12 @@ impl Network {
         self.held.iter().filter_map(|flight| self.packet_of(flight))
     }
 
-    /// The messages in this direction, held ones included.
+    /// Returns the messages in flight from `from` to `to`, including held ones.
     pub fn between(&self, from: Endpoint, to: Endpoint) -> impl Iterator<Item = &Packet> {
         self.flights(from, to).filter_map(|flight| self.packet_of(flight))
     }
 
-    /// The message of that name.
+    /// Looks up a message in flight.
     #[must_use]
     pub fn packet(&self, name: PacketName) -> Option<&Packet> {
         self.slots[self.slot(name)? as usize].as_ref()
@@ -253,9 +256,8 @@ impl Network {
         self.slots[flight.slot as usize].as_ref()
     }
 
-    /// Sends a message, which gets its name, its travel time and perhaps its doom by draws. It may
-    /// become two. Returns its name.
-    // A message is most of what there is to move. On the page, size counts for more.
+    /// Sends a message, and returns its name. Its latency, loss and duplication are sampled now.
+    // Inlining avoids copies of the message. In WebAssembly, code size matters more.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn send(
         &mut self,
@@ -268,18 +270,21 @@ impl Network {
         let code = link_code(from, to);
         let (k, in_bucket) = self.count(code, now_us);
         let name = PacketName { from, to, sent_us: now_us, k, copy: 0 };
+
         let link = self.link(from, to);
         let draw = |draws: Draws| draws.draw(u64::from(code), now_us / BUCKET_US, in_bucket);
         let travel = |draws| link.shape.within(draw(draws), link.latency.min_us, link.latency.max_us);
         let Fate { latency, loss, duplication, copy_latency } = self.draws;
 
-        // A client's connection does not duplicate: else a request could be refused and taken as well, and
-        // nobody could say of it that it failed.
+        // Clients' links never duplicate. Otherwise a request could be both refused and accepted, and no
+        // client could be sure that it failed.
         let duplicates = from.server().is_some() && to.server().is_some() && link.duplicate_ppm > 0;
         let twice = duplicates && happens(draw(duplication), link.duplicate_ppm);
+
         let lost = || link.loss_ppm > 0 && happens(draw(loss), link.loss_ppm);
         let doomed =
             if self.is_cut(from, to) { Some(DropReason::Cut) } else { lost().then_some(DropReason::Lost) };
+
         let arrives_us = now_us + travel(latency);
         if twice {
             let name = PacketName { copy: 1, ..name };
@@ -291,7 +296,7 @@ impl Network {
         name
     }
 
-    /// A second copy of a message, that arrives when the first one does, after it.
+    /// Adds a copy of a message, with the same arrival time, and returns the copy's name.
     pub fn duplicate(&mut self, name: PacketName) -> Option<PacketName> {
         let original = self.packet(name)?.clone();
         let name = self.next_copy(name)?;
@@ -299,8 +304,8 @@ impl Network {
         Some(name)
     }
 
-    /// The name of the next copy of a message that is on its way. None: it has had 255, and there are names for no
-    /// more.
+    /// Returns the name for the next copy of a message. `None` if it is not in flight, or already has copy
+    /// 255.
     #[must_use]
     pub fn next_copy(&self, name: PacketName) -> Option<PacketName> {
         let names = self.between(name.from, name.to).map(|packet| packet.name);
@@ -309,14 +314,15 @@ impl Network {
         Some(PacketName { copy, ..name })
     }
 
-    /// Ordinals of the next message on a link: at this instant, and in this bucket.
+    /// Counts a send on `link`. Returns its ordinal at this instant, and its ordinal in this time bucket.
     fn count(&mut self, link: u8, now_us: u64) -> (u32, u64) {
         let bucket = now_us / BUCKET_US;
         let (last_bucket, counts) = &mut self.counts;
-        // What is of an earlier bucket counts as nothing, so it can go.
+        // Counts start again in each bucket.
         if std::mem::replace(last_bucket, bucket) != bucket {
             counts.clear();
         }
+
         match counts.iter_mut().find(|count| count.link == link) {
             Some(count) => {
                 count.in_bucket += 1;
@@ -337,6 +343,7 @@ impl Network {
             self.slots.push(None);
             self.slots.len() as u32 - 1
         });
+
         let link = link_code(packet.name.from, packet.name.to);
         let flight = Flight { arrives_us: packet.arrives_us, slot, link };
         if packet.held {
@@ -344,30 +351,31 @@ impl Network {
         } else {
             self.queue.insert(flight);
         }
+
         self.slots[slot as usize] = Some(packet);
     }
 
-    /// When the next message arrives that is not held.
+    /// Returns the earliest arrival time of the messages that are not held.
     #[inline]
     #[must_use]
     pub fn next_arrival_us(&self) -> Option<u64> {
         self.queue.first().map(|flight| flight.arrives_us)
     }
 
-    /// When the last message arrives that is not held.
+    /// Returns the latest arrival time of the messages that are not held.
     #[must_use]
     pub fn last_arrival_us(&self) -> Option<u64> {
         self.queue.coming().last().map(|flight| flight.arrives_us)
     }
 
-    /// The next message that arrives and is not held.
+    /// Returns the message that arrives next.
     #[inline]
     #[must_use]
     pub fn next_to_arrive(&self) -> Option<&Packet> {
         self.packet_of(self.queue.first()?)
     }
 
-    /// Takes the next message that arrives and is not held.
+    /// Removes and returns the message that arrives next.
     #[inline]
     pub fn take_next(&mut self) -> Option<Packet> {
         let slot = self.queue.take_first()?;
@@ -375,12 +383,13 @@ impl Network {
         self.slots[slot as usize].take()
     }
 
-    /// Takes the message of that name.
+    /// Removes and returns the named message, even if it is held.
     pub fn take(&mut self, name: PacketName) -> Option<Packet> {
         let slot = self.slot(name)?;
         if self.queue.take(slot).is_none() {
             self.held.retain(|flight| flight.slot != slot);
         }
+
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
@@ -390,12 +399,12 @@ impl Network {
         self.flights(name.from, name.to).filter(is_named).map(|flight| flight.slot).min()
     }
 
-    /// Puts a message back on its way, to arrive then.
+    /// Puts a removed message back in flight, to arrive at `arrives_us`.
     pub fn put_back(&mut self, packet: Packet, arrives_us: u64) {
         self.insert(Packet { arrives_us, held: false, ..packet });
     }
 
-    /// Holds a message where it is.
+    /// Keeps a message from arriving until it is released.
     pub fn hold(&mut self, name: PacketName) {
         let Some(slot) = self.slot(name) else { return };
         self.held.extend(self.queue.take(slot));
@@ -404,7 +413,7 @@ impl Network {
         }
     }
 
-    /// Lets a held message go on: it arrives when it would have, or now if that is past.
+    /// Releases a held message. It arrives at its original time, or now if that has passed.
     pub fn release(&mut self, name: PacketName, now_us: u64) {
         if let Some(packet) = self.take(name) {
             let arrives_us = packet.arrives_us.max(now_us);

@@ -1,10 +1,13 @@
-//! The log shorthand: a whole state on one line, typed by hand and read at a glance.
+//! The shorthand notation, which writes a cluster's state on one line.
 //!
-//! `S1:L4 1122224 c2 / S2 1113 / S3 11222 / S4:x 1` is: S1 leads in term 4, its entries have the terms
-//! 1 1 2 2 2 2 4, its commitIndex is 2; S2 and S3 follow; S4 has crashed. `F` is a follower, `C` a
-//! candidate, `P` one that asks before it stands. Where no term is given, a server has that of its last entry. Terms above 9 are separated
-//! by dots: `9.10.12`, and an entry of term 10 alone is `10.`. Servers are separated by `/` or by new
-//! lines. Where a snapshot has taken the place of entries, their number is written: `[5]224`.
+//! In `S1:L4 1122224 c2 / S2 1113 / S3 11222 / S4:x 1`, S1 leads term 4, its entries have the terms 1 1 2 2 2
+//! 2 4, and its commitIndex is 2. S2 and S3 are followers, and S4 has crashed.
+//!
+//! - `F` is a follower, `C` a candidate and `P` a pre-candidate.
+//! - A server's term defaults to that of its last entry.
+//! - Logs with terms above 9 use dots: `9.10.12`, or `10.` for a single entry.
+//! - `/` or a new line separates servers.
+//! - In `[5]224`, a snapshot covers the first five entries.
 //!
 //! [`Pattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
 
@@ -32,18 +35,18 @@ use crate::raft::{
 };
 use std::fmt;
 
-/// One server in shorthand.
+/// One server's state, as far as the shorthand notation shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shorthand {
-    /// Which server.
+    /// The server's id.
     pub server: ServerId,
-    /// What it is; nothing when it has crashed.
+    /// The role, or `None` if the server has crashed.
     pub role: Option<RoleName>,
     /// currentTerm.
     pub term: Term,
-    /// How many entries a snapshot has taken the place of. Written, and never typed.
+    /// How many entries a snapshot covers. Only for output: the parser refuses snapshots.
     pub covered: u64,
-    /// The terms of its entries after those.
+    /// The terms of the entries after the snapshot.
     pub entries: Vec<Term>,
     /// commitIndex.
     pub commit: Index,
@@ -71,7 +74,7 @@ impl fmt::Display for Shorthand {
     }
 }
 
-/// The terms of a log, as the shorthand has them.
+/// Formats the terms of a log: `1122` or `9.10.12`.
 #[doc(hidden)]
 pub fn write_terms(terms: &[Term]) -> String {
     let texts: Vec<String> = terms.iter().map(Term::to_string).collect();
@@ -82,7 +85,7 @@ pub fn write_terms(terms: &[Term]) -> String {
     }
 }
 
-/// What [`write_terms`] has written.
+/// Parses the output of [`write_terms`].
 #[doc(hidden)]
 pub fn read_terms(text: &str) -> Option<Vec<Term>> {
     let texts: Vec<&str> = match text.strip_suffix('.') {
@@ -93,7 +96,7 @@ pub fn read_terms(text: &str) -> Option<Vec<Term>> {
     texts.into_iter().map(read_number).map(|n| n.filter(|&n| n > 0).map(Term)).collect()
 }
 
-/// A number of digits only, below 10¹⁵: it survives a JavaScript number, and sums of it are safe.
+/// Parses up to 15 digits. Such numbers are exact in JavaScript, and their sums do not overflow.
 fn read_number(text: &str) -> Option<u64> {
     let digits = !text.is_empty() && text.len() <= 15 && text.bytes().all(|b| b.is_ascii_digit());
     digits.then(|| text.parse().ok()).flatten()
@@ -106,9 +109,8 @@ pub fn write(world: &World) -> String {
     states.join(" / ")
 }
 
-/// The state of a world as it can be typed: with the terms of what snapshots have taken the place of, which
-/// was committed, so that somebody remembers it. Where that is not known, the number of entries is
-/// written, as [`write()`] does.
+/// Like [`write()`], but spells out the entries that snapshots cover, so that the result can be parsed.
+/// `committed` supplies their terms. If one is unknown, that snapshot is written as a count.
 #[must_use]
 pub fn write_whole(world: &World, committed: impl Fn(Index) -> Option<Term>) -> String {
     let whole = |mut state: Shorthand| {
@@ -136,7 +138,8 @@ pub fn of_world(world: &World) -> Vec<Shorthand> {
     world.servers().iter().map(of).collect()
 }
 
-/// The entry that the shorthand means by a term at an index. The same everywhere, so that logs match.
+/// Returns the log entry for a term at an index. Its command depends only on these two, so that logs match
+/// across servers.
 #[must_use]
 pub fn entry(term: Term, index: Index) -> Entry {
     let op = Op::Submit { text: format!("{term}.{index}") };
@@ -144,15 +147,16 @@ pub fn entry(term: Term, index: Index) -> Entry {
 }
 
 impl World {
-    /// A world at time 0 in this state. Everything is on disk, nobody's vote is known but those of
-    /// leaders and candidates for themselves, and a leader has just been elected.
+    /// Creates a world at time 0 in the given state. All of it is durable, only leaders and candidates have
+    /// voted (for themselves), and leaders are newly elected.
     ///
     /// # Errors
-    /// When it is not the state of 1 to 9 servers.
+    /// If `states` does not hold 1 to 9 servers.
     pub fn in_state(setup: &Setup, states: &[Shorthand]) -> Result<World, String> {
         if states.is_empty() || states.len() > usize::from(MAX_SERVERS) {
             return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)).into());
         }
+
         let setup = Setup { servers: states.len() as u8, ..setup.clone() };
         let configuration = Configuration::of_first(setup.servers);
         let disks = states.iter().map(|state| {
@@ -164,6 +168,7 @@ impl World {
             }
             disk
         });
+
         let adjust = |id: ServerId, node: crate::raft::Node| {
             let state = &states[id.slot()];
             let myself: ServerSet = [id].into_iter().collect();
@@ -180,6 +185,7 @@ impl World {
             };
             (node.in_role(role, state.commit), true)
         };
+
         Ok(World::with_disks(&setup, disks.collect(), adjust))
     }
 }

@@ -1,4 +1,4 @@
-//! Every option of a run: what it is, what it is by default, and under which name it is set.
+//! The simulation's options: their defaults, their validation, and the table by which they are set by name.
 
 #[doc(hidden)]
 pub mod numbers;
@@ -24,11 +24,11 @@ const CLIENTS: u32 = 2;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
 pub struct Options {
-    /// From which range election timeouts are drawn (§5.2, §5.6).
+    /// The range of election timeouts (§5.2, §5.6).
     pub election: TimerRange,
-    /// How long a leader may be silent.
+    /// The interval between a leader's heartbeats.
     pub heartbeat_us: u64,
-    /// How messages travel, where a link has no setting of its own.
+    /// The default settings of network links.
     pub link: Link,
     /// How long a write to the disk takes.
     pub fsync: TimerRange,
@@ -40,20 +40,19 @@ pub struct Options {
     pub max_entries: u32,
     /// How long a client waits for an answer before it asks again, elsewhere.
     pub client_timeout_us: u64,
-    /// How many times `client_timeout_us` a client keeps asking before it gives up; the outcome of its request is
-    /// then unknown, unless every server that was asked has refused it. It may ask more often than that, since
-    /// a refusal comes before the timeout.
+    /// A client gives up after this many times `client_timeout_us`. The outcome is then unknown, unless every
+    /// attempt was refused. Refusals come before the timeout, so there may be more attempts than this.
     pub client_attempts: u32,
     /// How often the background client sends a `put`; 0: there is none.
     pub workload_every_us: u64,
-    // What follows is left out of files where it is off.
+    // The remaining options are not serialised while they have their default.
     /// How many entries may be under way to a follower (D10.2.2); 0: no pipelining.
     #[serde(skip_serializing_if = "is_off")]
     pub window: u32,
     /// Whether a leader writes to its own disk before it sends (else at the same time, D10.2.1).
     #[serde(skip_serializing_if = "is_off")]
     pub write_before_send: bool,
-    /// Whether servers ask whether they would be elected before they stand (D9.6).
+    /// Whether servers hold a pre-vote before they start an election (D9.6).
     #[serde(skip_serializing_if = "is_off")]
     pub pre_vote: bool,
     /// Whether a leader that hears no majority steps down (D6.2).
@@ -71,7 +70,7 @@ pub struct Options {
     /// In at most how many rounds a new server catches up before it votes (D4.2.1); 0: it votes at once.
     #[serde(skip_serializing_if = "is_off")]
     pub catch_up_rounds: u32,
-    /// After how many applied entries a server takes a snapshot; 0: only by hand. (§7 and D5 count bytes.)
+    /// After how many applied entries a server takes a snapshot; 0: only on request. (§7 and D5 count bytes.)
     #[serde(skip_serializing_if = "is_off")]
     pub snapshot_every: u32,
     /// The most bytes of a snapshot in one message (§7); 0: it is sent whole.
@@ -83,7 +82,7 @@ pub struct Options {
     /// After how many entries without a command of its client a session ends (D6.3); 0: never.
     #[serde(skip_serializing_if = "is_off")]
     pub session_life: u32,
-    /// How a `get` is answered that does not say how (D6.4).
+    /// The default mode for serving reads (D6.4).
     #[serde(skip_serializing_if = "is_off")]
     pub reads: ReadMode,
     /// Whether a leader that was removed hands its leadership over before it steps down (D3.10).
@@ -111,13 +110,13 @@ pub(super) fn is_off<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// How messages travel along one direction of a link.
+/// Latency, loss and duplication for one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
 pub struct Link {
-    /// How long a message travels. Messages overtake each other when these differ.
+    /// The range of latencies. Messages with different latencies can be reordered.
     pub latency: TimerRange,
-    /// How travel times are spread over that range.
+    /// The distribution of latencies within their range.
     pub shape: Shape,
     /// How many messages in a million are lost.
     pub loss_ppm: u32,
@@ -125,7 +124,7 @@ pub struct Link {
     pub duplicate_ppm: u32,
 }
 
-/// Milliseconds, for tables of timings.
+/// Creates a range from milliseconds.
 pub(super) const fn ms(min: u64, max: u64) -> TimerRange {
     TimerRange { min_us: min * 1000, max_us: max * 1000 }
 }
@@ -180,9 +179,9 @@ impl Options {
         Options { election: ms(100, 200), ..Options::default() }
     }
 
-    /// Figure 2 of the paper and nothing else, with one entry in an AppendEntries, so that a trace can be
-    /// held against published specifications. A world with these options refuses actions that ask for
-    /// more ([`crate::sim::Refusal::BeyondPaper`]).
+    /// Returns options for exactly Figure 2 of the paper, with one entry per AppendEntries, so that traces
+    /// can be compared with published specifications. Actions that need more are refused
+    /// ([`crate::sim::Refusal::BeyondPaper`]).
     #[must_use]
     pub fn paper() -> Options {
         Options::default().restricted_to_paper()
@@ -193,8 +192,8 @@ impl Options {
     pub fn restricted_to_paper(self) -> Options {
         let paper = Options {
             max_entries: 1,
-            // To send while writing is the dissertation's (D10.2.1): a leader of the paper has on its disk
-            // what it sends, and counts itself.
+            // Sending while writing is an extension (D10.2.1). In the paper, a leader's entries are durable
+            // before it sends them.
             write_before_send: true,
             paper: true,
             ..Options::default()
@@ -202,7 +201,7 @@ impl Options {
         paper.timed_as(&self)
     }
 
-    /// The same protocol, with the timings, network, disks and clients of others.
+    /// Returns these protocol options with the timers, network, disks and clients of `timings`.
     pub(super) fn timed_as(&self, timings: &Options) -> Options {
         let Options { election, heartbeat_us, link, fsync, .. } = *timings;
         let Options { client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
@@ -218,7 +217,7 @@ impl Options {
         }
     }
 
-    /// What a server is told of these.
+    /// Returns the options that a Raft node needs.
     ///
     /// They are copied, and not nested as a [`raft::Options`]: files and links list them between the world's
     /// options, in an order that must not change. A field that is missing here does not compile.
@@ -247,18 +246,16 @@ impl Options {
         }
     }
 
-    /// What makes no run at all, as a sentence that says what to do.
+    /// Validates the options.
     ///
     /// # Errors
-    /// When a range is upside down, a time is zero where time would stand still, or a value is out of
-    /// bounds.
+    /// If a range is reversed or a value is out of bounds, such as a zero duration that would stop time.
     pub fn check(&self) -> Result<(), Said> {
         self.check_with_election_of(1)
     }
 
-    /// [`Options::check`] for what is set anew. Recordings of earlier versions may hold shorter election
-    /// timeouts, and still open; but a run of less than a millisecond an election is useless, and can
-    /// hold up the page.
+    /// A stricter [`Options::check`] for newly entered options. Election timeouts under a millisecond are
+    /// useless and can block the page, but old recordings that have them must still open.
     ///
     /// # Errors
     /// As [`Options::check`], and for an election timeout under a millisecond.
@@ -273,6 +270,7 @@ impl Options {
             ("fsync", self.fsync, 0),
         ];
         ranges.into_iter().try_for_each(|(name, range, least)| check_range(name, range, least))?;
+
         let numbers = [
             ("heartbeat", self.heartbeat_us, 100, SPAN_US_MAX, Unit::Time),
             ("clientTimeout", self.client_timeout_us, 1000, SPAN_US_MAX, Unit::Time),
@@ -293,6 +291,7 @@ impl Options {
                 return Err(say!("cannot-out-of-range", name, value, least, most));
             }
         }
+
         if self.paper && *self != self.clone().restricted_to_paper() {
             return Err(say!("cannot-more-than-paper"));
         }
@@ -304,7 +303,7 @@ impl Options {
         Ok(())
     }
 
-    /// The warnings that are due because one server's disk has a range of its own.
+    /// Returns the additional warnings that apply if one server's writes take `fsync`.
     #[must_use]
     pub fn warnings_of_disk(&self, fsync: TimerRange) -> Vec<String> {
         let known = self.warnings();
@@ -312,12 +311,13 @@ impl Options {
         own.warnings().into_iter().filter(|warning| !known.contains(warning)).collect()
     }
 
-    /// What can be set and will not do what one may hope: each a sentence that says what will happen
-    /// (§5.6: broadcast time ≪ election timeout).
+    /// Returns a warning for each setting that is valid but likely to work badly, such as a broadcast time
+    /// near the election timeout (§5.6).
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let TimerRange { min_us, max_us } = self.election;
         let mut warnings: Vec<Said> = Vec::new();
+
         if self.heartbeat_us >= min_us {
             warnings.push(say!("warning-heartbeat"));
         }
@@ -327,6 +327,7 @@ impl Options {
         if min_us == max_us {
             warnings.push(say!("warning-equal-timeouts"));
         }
+
         let (pre_vote, stickiness) = (self.pre_vote, self.stickiness);
         if (pre_vote || stickiness) && !self.check_quorum {
             warnings.push(say!("warning-no-check-quorum", pre_vote, stickiness));
@@ -343,6 +344,7 @@ impl Options {
         if !self.noop && (self.lease || self.reads != ReadMode::Log || self.catch_up_rounds > 0) {
             warnings.push(say!("warning-no-noop"));
         }
+
         if self.link.loss_ppm >= 500_000 {
             warnings.push(say!("warning-loss"));
         }
@@ -355,11 +357,12 @@ impl Options {
         if self.write_before_send && apart_us < min_us && apart_us + self.fsync.max_us >= min_us {
             warnings.push(say!("warning-heartbeats-wait"));
         }
+
         warnings.into_iter().map(String::from).collect()
     }
 }
 
-/// Where the value of an option is, and so how it is written.
+/// The type of an option, with an accessor for its field.
 #[derive(Clone, Copy, Debug)]
 pub enum Field {
     /// On or off.
@@ -376,13 +379,13 @@ pub enum Field {
     Choice(fn(&mut Options) -> &mut dyn Choice),
 }
 
-/// A value that is chosen by name.
+/// An enum option that can be read and set by the names of its variants.
 pub trait Choice {
     /// The names of all values.
     fn names(&self) -> Vec<&'static str>;
-    /// The name of this one.
+    /// The name of the current value.
     fn name(&self) -> &'static str;
-    /// Takes the value of that name, whatever its case. Whether there is one.
+    /// Sets the value by name, ignoring case. Returns false if the name is unknown.
     fn choose(&mut self, name: &str) -> bool;
 }
 
@@ -435,14 +438,14 @@ impl Named for ReadMode {
     ];
 }
 
-/// An option as it is set by name. Its label and what it does stand in the catalogue.
+/// Describes an option that can be set by name. Its label and help text are in the message catalogue.
 #[derive(Debug)]
 pub struct Row {
-    /// Its name, as in files but without the unit.
+    /// The option's name, as in files but without the unit.
     pub name: &'static str,
-    /// Where that is written: § in the paper, D in the dissertation.
+    /// The section that describes the option: § in the paper, D in the dissertation.
     pub section: &'static str,
-    /// Its value.
+    /// The option's type and accessor.
     pub field: Field,
 }
 
@@ -523,7 +526,7 @@ pub fn rows() -> impl Iterator<Item = &'static Row> {
     GROUPS.iter().flat_map(|(_, rows)| rows.iter())
 }
 
-/// Options are told apart by their names.
+/// Options are compared by name.
 impl PartialEq for Row {
     fn eq(&self, other: &Row) -> bool {
         self.name == other.name
@@ -533,7 +536,7 @@ impl PartialEq for Row {
 impl Eq for Row {}
 
 impl Row {
-    /// What it does, in a sentence.
+    /// Returns the option's help text.
     #[must_use]
     pub fn about(&self) -> Said {
         say!("option-about", name = self.name)

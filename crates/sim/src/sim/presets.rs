@@ -1,5 +1,5 @@
-//! Ways in which links fail that have a name of their own: from a plain partition to the three partial
-//! connectivities that keep leaders from leading.
+//! Named patterns of link failure, from a plain partition to partial connectivity that prevents a stable
+//! leader.
 //!
 //! `halves`, `bridge` and `ring` are known from Jepsen's tests; `quorumLoss`, `constrainedElection` and
 //! `chained` are from §2 of “Omni-Paxos: Breaking the Barriers of Partial Connectivity” (Ng, Haridi and
@@ -10,39 +10,37 @@ use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// By sender ([`ServerId::slot`]): who does not hear it.
+/// The cut links: for each sender ([`ServerId::slot`]), the servers that it cannot reach.
 pub type Cuts = [ServerSet; MAX_SERVERS as usize];
 
-/// A way in which links fail. Unless one of them says so, a link works in both directions or in none.
+/// A named pattern of link failure. Links are cut in both directions, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum LinkPreset {
-    /// The first half of the servers by number, the smaller one, apart from the others.
+    /// Splits the servers in half by id. With an odd number, the first half is smaller.
     Halves,
-    /// The leader with as many others as make a minority, apart from all others.
+    /// Puts the leader on the minority side of a partition.
     MinorityLeader,
-    /// Each server is connected with its nearest neighbours in a ring of all servers: on each side with as
-    /// many as it takes for a majority.
+    /// Connects each server to just enough neighbours in a ring to see a majority.
     Ring,
     /// Two halves that share one server, which is connected with all of them.
     Bridge,
-    /// All others hear the leader, and it hears none of them.
+    /// The leader can send, but cannot receive.
     OneWay,
     /// All servers are connected with one server only, the hub, and the hub is not the leader.
     QuorumLoss,
-    /// The leader is cut off from all others, and these are connected with a hub only: the server whose log
-    /// ends first.
+    /// Isolates the leader, and connects the others only to a hub: the server with the least up-to-date log.
     ConstrainedElection,
     /// A chain, with the leader at one end: each server is connected with its neighbours only.
     Chained,
 }
 
-/// The servers of a cluster as a preset sees them.
+/// The servers to which a link preset applies, and those with a special part in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Places {
-    /// All of them, in the order of their numbers.
+    /// All servers, ordered by id.
     pub servers: Vec<ServerId>,
-    /// The one that leads.
+    /// The current leader.
     pub leader: Option<ServerId>,
     /// The hub of [`LinkPreset::QuorumLoss`].
     pub first: Option<ServerId>,
@@ -51,7 +49,7 @@ pub struct Places {
 }
 
 impl LinkPreset {
-    /// All of them.
+    /// All presets.
     pub const ALL: [LinkPreset; 8] = [
         LinkPreset::Halves,
         LinkPreset::MinorityLeader,
@@ -63,7 +61,7 @@ impl LinkPreset {
         LinkPreset::Chained,
     ];
 
-    /// Its name in files and in the console.
+    /// The preset's name in files and in the console.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -78,38 +76,38 @@ impl LinkPreset {
         }
     }
 
-    /// Its name in text.
+    /// The preset's translated title.
     #[must_use]
     pub fn title(self) -> Said {
         say!("preset-title", preset = self.name())
     }
 
-    /// What it does and what that puts to the test, in one sentence.
+    /// Describes in one sentence what the preset does and what it tests.
     #[must_use]
     pub fn sentence(self) -> Said {
         say!("preset-sentence", preset = self.name())
     }
 
-    /// From how many servers on it is what its name says.
+    /// The smallest cluster in which the pattern makes sense.
     #[must_use]
     pub fn servers_min(self) -> usize {
         match self {
             LinkPreset::Halves | LinkPreset::MinorityLeader | LinkPreset::OneWay => 2,
-            // Where three stand in a ring, everyone is next to everyone.
+            // A ring of three is fully connected.
             LinkPreset::Ring => 4,
             _ => 3,
         }
     }
 
-    /// Whether it is drawn around a leader.
+    /// Whether the pattern is defined relative to the leader.
     fn needs_leader(self) -> bool {
         !matches!(self, LinkPreset::Halves | LinkPreset::Ring | LinkPreset::Bridge)
     }
 
-    /// The links that it cuts in this cluster. Servers that are in no place keep all of theirs.
+    /// Returns the links to cut. Servers missing from `places` keep all their links.
     ///
     /// # Errors
-    /// When there are too few servers, or when nobody leads and it is drawn around a leader.
+    /// If there are too few servers, or the pattern needs a leader and there is none.
     pub fn cuts(self, places: &Places) -> Result<Cuts, Said> {
         let (count, least) = (places.servers.len(), self.servers_min());
         if count < least {
@@ -118,7 +116,8 @@ impl LinkPreset {
         let Some(leader) = places.leader.or((!self.needs_leader()).then_some(places.servers[0])) else {
             return Err(say!("cannot-preset-without-leader", preset = self.name()));
         };
-        // Those that have a part of their own come first, the others in the order of their numbers.
+
+        // Order the servers: first the leader or hub, then the others by id.
         let heads = match self {
             LinkPreset::Halves | LinkPreset::Ring | LinkPreset::Bridge => vec![],
             LinkPreset::MinorityLeader | LinkPreset::OneWay | LinkPreset::Chained => vec![leader],
@@ -127,6 +126,7 @@ impl LinkPreset {
         };
         let others = places.servers.iter().copied().filter(|id| !heads.contains(id));
         let order: Vec<ServerId> = heads.iter().copied().chain(others).collect();
+
         let mut cuts = Cuts::default();
         for (from, sender) in order.iter().enumerate() {
             for (to, receiver) in order.iter().enumerate() {
@@ -138,7 +138,7 @@ impl LinkPreset {
         Ok(cuts)
     }
 
-    /// Whether the server at place `to` hears the one at place `from`, among `count` servers.
+    /// Whether the link from position `from` to position `to` works, among `count` servers.
     fn hears(self, from: usize, to: usize, count: usize) -> bool {
         let apart = from.abs_diff(to);
         let is_end = |place| from == place || to == place;

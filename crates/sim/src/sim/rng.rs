@@ -1,12 +1,11 @@
-//! Randomness by name. A draw is a hash of what it is for, so that it does not depend on what was
-//! drawn before: two runs that differ by one message make the same draws for everything else.
+//! Keyed randomness. Each sample is a hash of the seed and a key that says what it is for, so it does not
+//! depend on earlier samples. Two runs that differ by one message get the same samples for everything else.
 
 use crate::i18n::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// What a run's draws depend on besides their names. Written as text in files: a u64 does not survive
-/// a JavaScript number.
+/// The random seed of a run. It is serialised as text, since a JavaScript number cannot hold every u64.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Seed(pub u64);
 
@@ -40,37 +39,39 @@ impl<'de> Deserialize<'de> for Seed {
     }
 }
 
-/// What a draw is for. The numbers are part of the semantics version.
+/// What a random sample is used for. Each variant describes the rest of its key (see [`draw`]). Changing the
+/// numbers changes how recordings replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
 pub enum Purpose {
-    /// Length of an election timeout. Subject: server; moment: its term; k: timeouts fired in that term.
+    /// The length of an election timeout, keyed by server, term, and the number of timeouts fired in that
+    /// term.
     ElectionTimeout = 1,
-    /// Travel time of a message. Subject: directed link; moment: bucket of sending; k: ordinal there.
+    /// A message's latency, keyed by directed link, time bucket, and ordinal in that bucket.
     Latency = 2,
-    /// Whether a message is lost. Named like its latency.
+    /// Whether a message is lost. Keyed like its latency.
     Loss = 3,
-    /// Whether a message is duplicated. Named like its latency.
+    /// Whether a message is duplicated. Keyed like its latency.
     Duplication = 4,
-    /// Travel time of the second copy. Named like the first one's.
+    /// The latency of a duplicate. Keyed like the original's.
     CopyLatency = 5,
-    /// Time that a write takes. Subject: server; moment: bucket of its start; k: ordinal there.
+    /// The duration of a disk write, keyed by server, time bucket, and ordinal in that bucket.
     Fsync = 6,
-    /// What a schedule does. Subject: the number of its fault; moment: how often it has done it before; k:
-    /// which of its draws, or a server's number.
+    /// The target of a scheduled fault, keyed by the fault's number, the count of earlier injections, and 0
+    /// or a server's number.
     Schedule = 7,
-    /// What a background client asks. Subject: the client; moment: its number for the request; k: 0 what it
-    /// does, 1 whether to the hot key, 2 to which other key.
+    /// A background request, keyed by client, serial number, and the decision: 0 for the operation, 1 for
+    /// whether to use the hot key, 2 for the other key.
     Workload = 8,
 }
 
-/// The draw of that name: 64 bits that look random.
+/// Returns 64 pseudo-random bits, determined by the seed and the key `(purpose, subject, moment, k)`.
 #[must_use]
 pub fn draw(seed: Seed, purpose: Purpose, subject: u64, moment: u64, k: u64) -> u64 {
     Draws::new(seed, purpose).draw(subject, moment, k)
 }
 
-/// All draws for one purpose. Their names begin alike, and that much is worked out once.
+/// A source of samples for one seed and purpose, which hashes those two only once.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Draws(u64);
 
@@ -94,15 +95,15 @@ fn mix(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// A draw as a whole number from `min` to `max`, both included. Ranges are shorter than 2³² µs, that
-/// is 71 minutes.
+/// Maps a sample to `min..=max`. The range is cut to fewer than 2³² values, which in microseconds is 71
+/// minutes.
 #[must_use]
 pub fn within(draw: u64, min: u64, max: u64) -> u64 {
     let span = max.saturating_sub(min).min(u64::from(u32::MAX) - 1) + 1;
     min + (((draw >> 32) * span) >> 32)
 }
 
-/// Whether something that happens `per_million` times in a million happens at this draw.
+/// Maps a sample to true with a probability of `per_million` in a million.
 #[must_use]
 pub fn happens(draw: u64, per_million: u32) -> bool {
     within(draw, 0, 999_999) < u64::from(per_million)
@@ -119,12 +120,12 @@ pub enum Shape {
     LongTail,
 }
 
-/// How far along its range a long-tailed value lies, in 1/1024, at 16 equally likely places: half of
-/// all lie in the first tenth, one in sixteen in the last two thirds.
+/// The quantiles of the long-tailed distribution, in 1/1024 of its range, at steps of 1/16. Half of all
+/// values lie in the first tenth.
 const LONG_TAIL: [u64; 17] = [0, 8, 17, 27, 38, 50, 64, 80, 98, 120, 146, 178, 218, 270, 340, 480, 1024];
 
 impl Shape {
-    /// A draw as a value of this shape from `min` to `max`, both included.
+    /// Maps a sample to `min..=max` with this distribution.
     #[must_use]
     pub fn within(self, draw: u64, min: u64, max: u64) -> u64 {
         match self {

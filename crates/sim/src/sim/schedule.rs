@@ -1,47 +1,47 @@
-//! Faults that a run brings about by itself, again and again: "crash a random server every 5 s".
+//! Fault schedules, which inject a fault periodically: "crash a random server every 5 s".
 //!
-//! A schedule is set by an action, and everything that it does follows from that action, the seed and the
-//! world: so a recording has the schedule and nothing of what it did.
+//! An action sets a schedule. Its faults follow from that action, the seed and the world, so a recording
+//! holds only that action.
 
 use super::action::Action;
 use super::event::EventId;
 use super::fault::Fault;
 use serde::Serialize;
 
-/// A schedule in force.
+/// A running schedule that injects one kind of fault periodically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Schedule {
-    /// What it does.
+    /// The fault to inject.
     pub fault: Fault,
-    /// How often, in microseconds.
+    /// The period, in microseconds.
     pub every_us: u64,
-    /// For how long each time, in microseconds; none: for good.
+    /// How long each fault lasts, in microseconds. `None` makes it permanent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub for_us: Option<u64>,
-    /// When it does it next, in microseconds.
+    /// The time of the next injection, in microseconds.
     pub next_us: u64,
-    /// How often it has done it, or tried to.
+    /// The number of injections attempted so far.
     pub done: u64,
-    /// The event that set it.
+    /// The event that set the schedule.
     #[serde(skip)]
     pub cause: EventId,
 }
 
 impl Schedule {
-    /// The action that sets it.
+    /// Returns the action that sets this schedule.
     #[must_use]
     pub fn action(&self) -> Action {
         Action::Schedule { fault: self.fault, every_us: self.every_us, for_us: self.for_us }
     }
 }
 
-/// The end of a fault that was for a time only.
+/// The planned end of a temporary fault.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ending {
-    /// When, in microseconds.
+    /// When the fault ends, in microseconds.
     pub at_us: u64,
-    /// What ends it.
+    /// The action that undoes the fault.
     pub action: Action,
     /// The event in which the fault began.
     pub cause: EventId,
@@ -50,11 +50,11 @@ pub struct Ending {
 /// All schedules of a world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedules {
-    /// In the order of their numbers.
+    /// Sorted by [`Fault::number`].
     running: Vec<Schedule>,
-    /// The earliest first; of one time, in the order in which the faults began.
+    /// Sorted by time, and then by the order in which the faults began.
     endings: Vec<Ending>,
-    /// When any of these does something; [`u64::MAX`]: never.
+    /// The time of the next injection or recovery, or [`u64::MAX`] if there is none.
     next_us: u64,
 }
 
@@ -64,11 +64,11 @@ impl Default for Schedules {
     }
 }
 
-/// What is due.
+/// An injection or a recovery whose time has come.
 pub(super) enum Due {
-    /// A fault that was for a time is over.
+    /// A temporary fault ends.
     Ending(Ending),
-    /// A schedule does what it is for. It stands here as it was before.
+    /// A schedule injects its fault. Holds the schedule as it was before its counters advanced.
     Schedule(Schedule),
 }
 
@@ -79,13 +79,13 @@ impl Schedules {
         &self.running
     }
 
-    /// What ends by itself, the earliest first.
+    /// Returns the planned ends of temporary faults, earliest first.
     #[must_use]
     pub fn endings(&self) -> &[Ending] {
         &self.endings
     }
 
-    /// When something is due, in microseconds; [`u64::MAX`]: never.
+    /// Returns the time of the next injection or recovery, or [`u64::MAX`] if there is none.
     #[inline]
     pub(super) fn next_us(&self) -> u64 {
         self.next_us
@@ -97,7 +97,7 @@ impl Schedules {
         self.running.iter().find(|schedule| schedule.fault.number() == fault.number())
     }
 
-    /// A schedule begins. It takes the place of one of its kind, and goes on counting.
+    /// Starts a schedule. It replaces one of the same kind, and inherits its count of injections.
     pub(super) fn begin(&mut self, schedule: Schedule) {
         let done = self.of(schedule.fault).map_or(0, |known| known.done);
         self.end(schedule.fault);
@@ -106,19 +106,19 @@ impl Schedules {
         self.look_ahead();
     }
 
-    /// The schedule of this kind ends. What it has begun still ends in its time.
+    /// Stops the schedule of this kind. Faults already injected still end as planned.
     pub(super) fn end(&mut self, fault: Fault) {
         self.running.retain(|schedule| schedule.fault.number() != fault.number());
         self.look_ahead();
     }
 
-    /// All schedules end.
+    /// Stops all schedules.
     pub(super) fn end_all(&mut self) {
         self.running.clear();
         self.look_ahead();
     }
 
-    /// A fault is to end. It takes the place of a heal that was to come earlier: it would end this one too.
+    /// Plans the end of a fault. A `Heal` replaces any planned `Heal`, which would end the new fault too.
     pub(super) fn end_later(&mut self, ending: Ending) {
         if ending.action == Action::Heal {
             self.endings.retain(|known| known.action != Action::Heal);
@@ -128,13 +128,13 @@ impl Schedules {
         self.look_ahead();
     }
 
-    /// Only these endings are still to come.
+    /// Keeps only the planned recoveries for which `keep` is true.
     pub(super) fn keep_endings(&mut self, keep: impl FnMut(&Ending) -> bool) {
         self.endings.retain(keep);
         self.look_ahead();
     }
 
-    /// Takes what is due by then: what ends comes before what begins.
+    /// Takes the next item that is due by `now_us`. Recoveries come before injections.
     pub(super) fn take_due(&mut self, now_us: u64) -> Option<Due> {
         let due = if self.endings.first().is_some_and(|ending| ending.at_us <= now_us) {
             Some(Due::Ending(self.endings.remove(0)))

@@ -1,4 +1,4 @@
-//! A server as the world keeps it: the node, its state machine, its disk, its timers, and what waits.
+//! A simulated server: a Raft node with its state machine, disk, timers and pending requests.
 
 use super::disk::Disk;
 use super::event::{Brief, EventId};
@@ -10,65 +10,64 @@ use crate::kv::{Command, Store};
 use crate::raft::{Index, Message, Node, ReadId, ServerId, Term, Timer, Token};
 use std::sync::Arc;
 
-/// A server.
+/// A Raft node together with its simulated host.
 #[derive(Clone, Debug)]
 pub struct Server {
-    /// Raft. Of a crashed server: what it would find on its disk.
+    /// The Raft node. For a crashed server, it shows the state on disk.
     pub node: Node,
     /// The state machine.
     pub store: Store,
-    /// Up to here the state machine has applied the log.
+    /// The last index that the state machine has applied.
     pub applied: Index,
-    /// Whether it runs (paused or not), or has crashed.
+    /// False if the server has crashed. A paused server is up.
     pub up: bool,
-    /// Whether it is paused.
+    /// Whether the server is paused.
     pub paused: bool,
-    /// Its disk.
+    /// The server's disk.
     pub disk: Disk,
-    /// Whether it has lost its disk for good: nobody of this name comes back.
+    /// Whether the server has lost its disk, and can never restart under this id.
     pub retired: bool,
-    /// By how much its clock runs fast (or slow, below 0), in millionths.
+    /// The clock's drift in parts per million. Negative values make it slow.
     pub clock_ppm: i32,
-    /// Its timers, each at its own number.
+    /// The running timers, indexed by `Timer as usize`.
     timers: [Option<Running>; Timer::ALL.len()],
-    /// When each of them fires, in the order of [`Timer::ALL`], with its place there in the lowest bits: the least
-    /// number is that of the first. [`u64::MAX`]: it does not run.
+    /// A sort key for each timer: its deadline, with its position in [`Timer::ALL`] in the lowest bits to
+    /// break ties. [`u64::MAX`] if the timer is stopped.
     fires: [u64; Timer::ALL.len()],
-    /// The least of these.
+    /// The minimum of `fires`.
     next_fires: u64,
     /// Messages that wait for a write.
     pub waiting: Vec<Waiting>,
-    /// Clients' requests that stand in its log, if it leads or led.
+    /// The client requests that this server appended as leader and has not answered, by log index.
     pub requests: Map<Index, Request>,
-    /// Reads that it has been asked for past the log.
+    /// The unanswered reads that bypass the log.
     pub reads: Map<ReadId, Read>,
-    /// Requests that wait until it has handed its leadership over, or has given that up (D3.10).
+    /// Requests held back until a leadership transfer completes or is abandoned (D3.10).
     pub held: Vec<(ClientId, Command)>,
-    /// What has arrived while it was paused.
+    /// The messages that arrived while the server was paused.
     pub inbox: Vec<Packet>,
-    /// From whom it heard last, and when.
+    /// The sender and time of the last Raft message received.
     pub heard: Option<(ServerId, u64)>,
     /// The last write that is durable.
     pub(super) synced: Token,
     /// How many election timeouts have fired in which term.
     pub(super) fired: (Term, u64),
-    /// Its state in brief, as an event told it last.
+    /// The state summary in this server's latest event.
     told: Option<Arc<Brief>>,
-    /// The draw for its election timeouts, by what it was named: it is the same each time the timer is reset.
+    /// The cached sample for the election timeout, with its key. Resetting the timer reuses it.
     drawn: Option<((Term, u64), u64)>,
 }
 
-/// How many places there are in [`Timer::ALL`].
 const PLACES: u64 = Timer::ALL.len() as u64;
 
-/// A timer that runs.
+/// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Running {
-    /// When it was started, in microseconds.
+    /// When the timer started, in microseconds.
     pub from_us: u64,
-    /// When it fires, in microseconds.
+    /// When the timer fires, in microseconds.
     pub fires_us: u64,
-    /// The event that started it.
+    /// The event that started the timer.
     pub cause: EventId,
 }
 
@@ -77,18 +76,18 @@ pub struct Running {
 pub struct Waiting {
     /// The message.
     pub message: Message,
-    /// The write.
+    /// The write that must be durable before the message is sent.
     pub after: Token,
-    /// The event that wrote the message.
+    /// The event that produced the message.
     pub cause: EventId,
 }
 
-/// A client's request that stands in a log.
+/// A client's request that was appended to the log and awaits its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// Who asked.
+    /// The requesting client.
     pub client: ClientId,
-    /// Its number for the request.
+    /// The request's serial number.
     pub serial: u32,
     /// The term in which the entry was appended.
     pub term: Term,
@@ -97,11 +96,11 @@ pub struct Request {
 /// A client's read that does not go through the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Read {
-    /// Who asked.
+    /// The requesting client.
     pub client: ClientId,
-    /// Its number for the request.
+    /// The request's serial number.
     pub serial: u32,
-    /// What it reads.
+    /// The key to read.
     pub key: String,
 }
 
@@ -140,7 +139,7 @@ impl Server {
         self.timers[timer as usize]
     }
 
-    /// The last write that is durable. Messages that wait leave only when it changes.
+    /// Returns the last durable write. Waiting messages are sent only when this advances.
     #[must_use]
     pub fn synced(&self) -> Token {
         self.synced
@@ -154,7 +153,7 @@ impl Server {
         known.then(|| (self.next_fires / PLACES, Timer::ALL[(self.next_fires % PLACES) as usize]))
     }
 
-    /// Starts a timer anew, or stops it. Returns what ran before.
+    /// Restarts or stops a timer, and returns its previous state.
     pub(super) fn put_timer(&mut self, timer: Timer, running: Option<Running>) -> Option<Running> {
         let before = std::mem::replace(&mut self.timers[timer as usize], running);
         let place = timer.place();
@@ -163,7 +162,8 @@ impl Server {
         before
     }
 
-    /// The draw for an election timeout. It has the same name until one has fired, or the term changes.
+    /// Returns the random sample for the election timeout. It changes only when a timeout fires or the term
+    /// changes.
     pub(super) fn election_draw(&mut self, seed: Seed) -> u64 {
         let term = self.node.term();
         let fired = if self.fired.0 == term { self.fired.1 } else { 0 };
@@ -179,8 +179,8 @@ impl Server {
         }
     }
 
-    /// How long a timer of this length really takes by this server's clock, in microseconds: at least 1, since
-    /// a timer that takes no time would fire for ever at one instant.
+    /// Converts a duration on this server's clock to simulated time. The result is at least 1 µs, since a
+    /// zero-length timer would fire for ever at one instant.
     pub(super) fn by_its_clock(&self, length_us: u64) -> u64 {
         if self.clock_ppm == 0 {
             return length_us.max(1);
@@ -189,13 +189,13 @@ impl Server {
         ((u128::from(length_us) * 1_000_000 / speed) as u64).max(1)
     }
 
-    /// Whether it runs and is not paused.
+    /// Whether the server is up and not paused.
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.up && !self.paused
     }
 
-    /// Its state in brief.
+    /// Summarises the server's current state.
     #[must_use]
     pub fn brief(&self) -> Brief {
         let node = &self.node;
@@ -217,7 +217,7 @@ impl Server {
         }
     }
 
-    /// Its state before an event. Between events nothing changes, so it is what the last one told.
+    /// Returns the state summary before an event. Nothing changes between events, so the cached one is valid.
     pub(super) fn told(&mut self) -> Arc<Brief> {
         debug_assert!(
             self.told.as_ref().is_none_or(|told| **told == self.brief()),
@@ -226,31 +226,33 @@ impl Server {
         self.told.clone().unwrap_or_else(|| self.tell())
     }
 
-    /// Its state may have changed since an event told it.
+    /// Discards the cached summary, after events that did not update it.
     pub(super) fn forget_told(&mut self) {
         self.told = None;
     }
 
-    /// Its state for an event. Later events share it, as long as nothing changes.
+    /// Computes and caches the state summary. Later events share it until the state changes.
     pub(super) fn tell(&mut self) -> Arc<Brief> {
         Arc::clone(self.told.insert(Arc::new(self.brief())))
     }
 
-    /// Everything that is only in memory is gone. The state machine is what the snapshot holds.
+    /// Discards all volatile state, and restores the state machine from the node's snapshot.
     pub(super) fn forget(&mut self, node: Node) {
         let disk = self.disk.clone();
         let Server { fired, retired, clock_ppm, up, .. } = *self;
         let mut server = Server { fired, retired, clock_ppm, ..Server::new(node, disk) };
+
         if let Some(snapshot) = server.node.snapshot() {
             let known = self.node.snapshot().is_some_and(|known| Arc::ptr_eq(known, snapshot));
             server.store = if known && !up {
-                // It was read at the crash.
+                // The snapshot was already decoded at the crash.
                 std::mem::take(&mut self.store)
             } else {
                 Store::decode(&snapshot.data).unwrap_or_default()
             };
             server.applied = server.node.applied();
         }
+
         *self = server;
     }
 }

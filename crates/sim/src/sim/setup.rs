@@ -1,4 +1,4 @@
-//! What a run starts from: how many servers, which seed, which options, which rules.
+//! The parameters of a run: cluster size, seed, options and rules.
 
 use super::options::Options;
 use super::rng::Seed;
@@ -6,13 +6,13 @@ use crate::i18n::{Said, say};
 use crate::raft::{MAX_SERVERS, Rules};
 use serde::{Deserialize, Serialize};
 
-/// What a run starts from.
+/// The parameters with which a run starts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Setup {
     /// How many servers, 1 to 9.
     pub servers: u8,
-    /// What the draws depend on.
+    /// The seed of all random values.
     pub seed: Seed,
     /// Timings, network, disk, clients, and variants of the protocol.
     #[serde(default)]
@@ -29,7 +29,7 @@ impl Setup {
         Setup { servers, seed: Seed(seed), options: Options::default(), rules_off: Rules::ALL_ON }
     }
 
-    /// What makes no run at all, as a sentence that says what to do.
+    /// Validates the setup.
     ///
     /// # Errors
     /// When there are too few or too many servers, or by [`Options::check`].
@@ -44,7 +44,7 @@ impl Setup {
         self.options.check()
     }
 
-    /// [`Setup::check`] for a setup that is chosen anew, and not read from a recording.
+    /// A stricter [`Setup::check`] for a newly entered setup, as opposed to one from a recording.
     ///
     /// # Errors
     /// As [`Setup::check`], and by [`Options::check_new`].

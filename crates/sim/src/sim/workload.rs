@@ -1,4 +1,4 @@
-//! Load: background clients that ask of the cluster what is drawn by name.
+//! The workload of background clients, which send random requests at a fixed rate.
 
 use super::bounds::SPAN_US_MAX;
 use super::names::ClientId;
@@ -13,23 +13,25 @@ use serde::{Deserialize, Serialize};
 pub const BACKGROUND_MAX: u8 = 5;
 /// The shortest time between two requests of a client, in microseconds.
 const EVERY_US_MIN: u64 = 100;
-/// The most keys.
+/// The most distinct keys in a workload.
 const KEYS_MAX: u32 = 1000;
 
-/// What background clients ask, and how often.
+/// The rate and mix of the background clients' requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Workload {
     /// How many clients there are, from C2 on; 0: the workload ends, and [`super::Options::workload_every_us`]
     /// is in force again.
     pub clients: u8,
-    /// How often each of them asks, in microseconds. While it waits for an answer it lets its turns pass.
+    /// The interval between a client's requests, in microseconds. A client skips its turn while it awaits an
+    /// answer.
     #[serde(default, skip_serializing_if = "is_off")]
     pub every_us: u64,
     /// How many requests in a million are reads.
     #[serde(default, skip_serializing_if = "is_off")]
     pub reads_ppm: u32,
-    /// How many requests in a million are increments; what is neither is a write of a new value.
+    /// How many requests in a million are increments. Requests that are neither reads nor increments are
+    /// puts.
     #[serde(default, skip_serializing_if = "is_off")]
     pub increments_ppm: u32,
     /// How many keys there are: k0, k1 and so on.
@@ -68,13 +70,13 @@ impl Default for Workload {
 }
 
 impl Workload {
-    /// The workload that ends another.
+    /// Returns a workload without clients, which stops the current one.
     #[must_use]
     pub fn none() -> Workload {
         Workload { clients: 0, every_us: 0, ..Workload::default() }
     }
 
-    /// What makes no workload, as a sentence that says what to do.
+    /// Validates the workload.
     ///
     /// # Errors
     /// When a number is out of bounds.
@@ -98,7 +100,7 @@ impl Workload {
         }
     }
 
-    /// What a client asks as its request of that number.
+    /// Samples the operation for a client's request with this serial number.
     pub(super) fn op(&self, seed: Seed, client: ClientId, serial: u32) -> Op {
         let word = |k| draw(seed, Purpose::Workload, u64::from(client.0), u64::from(serial), k);
         let last = u64::from(self.keys.saturating_sub(1));
@@ -108,12 +110,13 @@ impl Workload {
             None => within(word(2), 0, last),
         };
         let key = format!("k{number}");
+
         let kind = within(word(0), 0, 999_999);
         let (reads, increments) = (u64::from(self.reads_ppm), u64::from(self.increments_ppm));
         match kind {
             kind if kind < reads => Op::Get { key },
             kind if kind < reads + increments => Op::Increment { key },
-            // No two requests write the same value, so a read tells whose it has seen.
+            // Values are unique, so a read identifies the write that it saw.
             _ => Op::Put { key, value: (u64::from(serial) * 10 + u64::from(client.0)).to_string() },
         }
     }

@@ -1,4 +1,5 @@
-//! The world itself: what happens next, and what comes of it.
+//! The simulation's event loop: it picks the next event, steps the server concerned, carries out the effects
+//! and notifies an observer.
 
 use super::client::Client;
 use super::content::{Answer, Content, DropReason};
@@ -29,25 +30,26 @@ mod machine;
 mod mirror;
 mod schedules;
 
-/// Someone who looks on. It hears each decision ([`Observer`]), and then what happened.
+/// Observes a world. It receives each rule check as it is made ([`Observer`]), and then the finished event.
 pub trait Watch: Observer {
-    /// Something has happened. The event is built only for an observer that watches; its guards are
-    /// empty: the watcher has heard them.
+    /// Called after each step. `event` is built only if [`Observer::watches`] is true. Its guards are empty,
+    /// since the observer has already received them.
     fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>);
 
-    /// Whether its events need [`Event::change`], which takes a copy of each state that a server passes through.
+    /// Whether the observer needs [`Event::change`], which costs a copy of each state that a server passes
+    /// through.
     fn compares(&self) -> bool {
         true
     }
 }
 
-/// A watcher that is told of what was decided once the event is over. All of them come to the world as one type,
-/// [`Anyone`].
+/// Receives each finished event together with its rule checks. Wrap it in [`Anyone`] to pass it to a world.
 pub trait Audience {
-    /// Whether it wants events and decisions.
+    /// Whether the sink wants events and rule checks to be recorded.
     fn watches(&self) -> bool;
 
-    /// Something has happened. What was decided meanwhile is its own to take; what it leaves there is gone.
+    /// Called after each step. The sink may take the rule checks out of `guards`, which is cleared
+    /// afterwards.
     fn hear(&mut self, world: &World, step: &Stepped, event: Option<Event>, guards: &mut Vec<Guard>);
 }
 
@@ -59,8 +61,8 @@ impl Audience for Unobserved {
     fn hear(&mut self, _: &World, _: &Stepped, _: Option<Event>, _: &mut Vec<Guard>) {}
 }
 
-/// Any audience, as one type: the code of the world is there once for all that look on through it, for the price
-/// of a call for each event.
+/// Adapts any [`Audience`] to [`Watch`]. The world's generic code is then compiled once for all sinks, at the
+/// cost of a dynamic call per event.
 pub struct Anyone<'a> {
     watches: bool,
     audience: &'a mut dyn Audience,
@@ -68,7 +70,7 @@ pub struct Anyone<'a> {
 }
 
 impl<'a> Anyone<'a> {
-    /// This audience, with room for what is decided in a step.
+    /// Wraps a sink. `guards` is a reusable buffer for the rule checks of a step.
     pub fn of(audience: &'a mut dyn Audience, guards: &'a mut Vec<Guard>) -> Anyone<'a> {
         Anyone { watches: audience.watches(), audience, guards }
     }
@@ -95,19 +97,19 @@ impl Watch for Unobserved {
     fn happened(&mut self, _: &World, _: &Stepped, _: Option<Event>) {}
 }
 
-/// The world of one run.
+/// A simulated cluster: servers, disks, network, clients and virtual time.
 #[derive(Clone, Debug)]
 pub struct World {
     setup: Setup,
     rules: Rules,
     options: Options,
     now_us: u64,
-    /// How many things have happened at this instant, actions not counted.
+    /// The number of events at the current time, not counting actions.
     at_instant: u32,
     events: u64,
     manual: bool,
     servers: Vec<Server>,
-    /// The servers whose code is not ours, and who answers for them.
+    /// The guests: servers that run somebody else's code, through `guests`.
     seats: ServerSet,
     guests: Option<Arc<dyn Guests>>,
     is_black_box: bool,
@@ -115,21 +117,21 @@ pub struct World {
     network: Network,
     clients: Vec<Client>,
     schedules: Schedules,
-    /// What background clients ask, where it is not what the options say.
+    /// The background workload, if an action has overridden the one in the options.
     workload: Option<Workload>,
-    /// Room for effects, so that a step need not allocate. Empty between steps.
+    /// A reusable buffer for a step's effects. Empty between steps.
     effects: Vec<Effect>,
-    /// The commands of sessions that were carried out in the event under way.
+    /// The session commands executed in the current event.
     took_effect: Vec<TookEffect>,
-    /// The event under way, as watchers will hear it. None without watchers.
+    /// The event being built. `None` if the observer wants no events.
     told: Option<Event>,
-    /// Whether an event had no [`Change`]: servers may have changed since they were told of last.
+    /// Whether the servers' cached summaries may be stale, because an event ran without a [`Change`].
     unseen: bool,
-    /// The command that was applied last, by its bytes: mostly the next server applies the same one.
+    /// The last applied command, encoded and decoded. The next server usually applies the same one.
     applied: Option<(Arc<[u8]>, Arc<Command>)>,
 }
 
-/// An event under way.
+/// The facts collected while an event is processed.
 struct Draft {
     id: EventId,
     server: Option<ServerId>,
@@ -139,13 +141,13 @@ struct Draft {
     reborn: bool,
     /// The client's request that is being proposed.
     request: Option<(ClientId, u32)>,
-    /// Why a server does not do what it was asked for.
+    /// The server that declined a request, and its reason.
     refused: Option<(ServerId, Refused)>,
     /// Whether the server wants a snapshot of its state machine.
     snapshot_due: bool,
 }
 
-// To look at.
+// Accessors.
 impl World {
     /// The setup that the run started from.
     #[must_use]
@@ -165,13 +167,13 @@ impl World {
         self.rules
     }
 
-    /// What time it is, in microseconds from the start.
+    /// The virtual time, in microseconds from the start.
     #[must_use]
     pub fn now_us(&self) -> u64 {
         self.now_us
     }
 
-    /// How many things have happened at this instant, actions not counted.
+    /// The number of events at the current time, not counting actions.
     #[must_use]
     pub fn at_instant(&self) -> u32 {
         self.at_instant
@@ -183,7 +185,7 @@ impl World {
         self.events
     }
 
-    /// Whether time stands still.
+    /// Whether the world is in manual mode, where time is stopped.
     #[must_use]
     pub fn is_manual(&self) -> bool {
         self.manual
@@ -195,7 +197,7 @@ impl World {
         &self.servers
     }
 
-    /// One server, if it is there.
+    /// Looks up a server.
     #[must_use]
     pub fn server(&self, id: ServerId) -> Option<&Server> {
         self.servers.get(id.slot())
@@ -217,7 +219,7 @@ impl World {
         leaders.max_by_key(|server| server.node.term())
     }
 
-    /// The names of all servers.
+    /// The ids of all servers.
     pub fn ids(&self) -> impl Iterator<Item = ServerId> + use<> {
         ServerId::first(self.servers.len() as u8)
     }
@@ -234,31 +236,31 @@ impl World {
         &self.clients
     }
 
-    /// What the world does by itself, again and again.
+    /// The schedules that inject periodic faults.
     #[must_use]
     pub fn schedules(&self) -> &Schedules {
         &self.schedules
     }
 
-    /// What background clients ask, where it is not what the options say.
+    /// The background workload, if an action has overridden the one in the options.
     #[must_use]
     pub fn workload(&self) -> Option<&Workload> {
         self.workload.as_ref()
     }
 
-    /// When something happens next, in microseconds; nothing in manual mode, unless a disk works.
+    /// Returns the time of the next event, in microseconds. In manual mode, only disk writes count.
     #[must_use]
     pub fn next_us(&self) -> Option<u64> {
         self.next().map(Due::at_us)
     }
 }
 
-// To run.
+// The event loop.
 impl World {
-    /// A world at time 0: all servers up, nothing said yet.
+    /// Creates a world at time 0, with all servers up and no messages sent.
     ///
     /// # Panics
-    /// When [`Setup::check`] has something to say.
+    /// If [`Setup::check`] fails.
     #[must_use]
     pub fn new(setup: &Setup) -> World {
         let (disk, commit) = setup.options.bootstrap.disk(setup.servers);
@@ -268,14 +270,15 @@ impl World {
         })
     }
 
-    /// A world at time 0 whose servers have these disks. `adjust` has the last word on each node, and
-    /// on whether it is up.
+    /// Creates a world at time 0 whose servers have these disks. `adjust` may change each node, and returns
+    /// whether it is up.
     pub(super) fn with_disks(
         setup: &Setup,
         disks: Vec<Durable>,
         adjust: impl Fn(ServerId, Node) -> (Node, bool),
     ) -> World {
         assert_eq!(setup.check(), Ok(()), "a setup is checked before a world is made of it");
+
         let first = ServerId::first(1).next().expect("there is a first server");
         let mut world = World {
             rules: setup.rules_off,
@@ -300,6 +303,7 @@ impl World {
             unseen: false,
             applied: None,
         };
+
         let mut up = ServerSet::EMPTY;
         for (id, durable) in ServerId::first(setup.servers).zip(disks) {
             let node = Node::new(id, world.options.for_server(), &durable, Rules::ALL_ON, &mut Unobserved);
@@ -309,14 +313,17 @@ impl World {
                 up.insert(id);
             }
         }
+
         let (mut nobody, mut nothing) = (Unobserved, Vec::new());
         let mut nobody = Anyone::of(&mut nobody, &mut nothing);
         for id in up.iter() {
             world.servers[id.slot()].up = true;
             let mut draft = world.draft(Some(id));
+            // Starting up does not count as an event.
             world.events = 0;
-            // What a new candidate and a new leader do at once is what their heartbeat timer has them
-            // repeat. A leader has no election timer to start.
+
+            // The heartbeat timeout makes a candidate or leader send its first requests. A leader has no
+            // election timer to start.
             let role = world.servers[id.slot()].node.role().name();
             if role != RoleName::Leader {
                 world.on_server(id, Input::Started, &mut draft, &mut nobody);
@@ -325,34 +332,35 @@ impl World {
                 world.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, &mut nobody);
             }
         }
+
         (0..world.servers.len()).for_each(|slot| world.plan(slot));
         world.schedule_workload();
         world.agenda.put_clients(&world.clients);
         world
     }
 
-    /// Lets the next thing happen, whenever that is. Nothing if nothing will ever happen by itself.
+    /// Advances to the next event and processes it. Returns `None` if no event is pending.
     ///
-    /// At one instant, writes become durable first, then messages arrive in the order in which they
-    /// were sent, then timers fire, then clients act, then
-    /// schedules; each kind in the order of their numbers.
+    /// Events at the same time are ordered: disk writes, message arrivals in the order of sending, timers,
+    /// clients, and fault schedules. Other ties go to the lowest number.
     pub fn step<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
         let next = self.next()?;
         self.happen(next, watch)
     }
 
-    /// Lets the next thing happen, if it happens before that moment: the time, and how many things happen before it
-    /// at that instant.
+    /// Like [`World::step`], but only if the next event is before `at_us`, or among the first `k` events at
+    /// that time.
     pub fn step_before<W: Watch>(&mut self, at_us: u64, k: u32, watch: &mut W) -> Option<EventId> {
         let next = self.next()?;
         let here = if next.at_us() > self.now_us { 0 } else { self.at_instant };
         if (next.at_us(), here) < (at_us, k) { self.happen(next, watch) } else { None }
     }
 
-    /// Lets that happen which is next.
+    /// Advances the clock to a due event, and processes it.
     fn happen<W: Watch>(&mut self, next: Due, watch: &mut W) -> Option<EventId> {
         self.pass_to(next.at_us());
         self.at_instant += 1;
+
         match next.what() {
             (Kind::Write, slot) => self.finish_write(slot, watch),
             (Kind::Arrival, _) => self.arrive(watch),
@@ -360,26 +368,29 @@ impl World {
                 let (_, timer) = self.servers[slot].next_timer()?;
                 Some(self.fire(self.servers[slot].node.id(), timer, None, watch))
             }
+            // Each client has two slots: an even one for its timeout, and an odd one for its next background
+            // request.
             (Kind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, watch),
             (Kind::Client, turn) => Some(self.tick(turn / 2, watch)),
             (Kind::Schedule, _) => self.do_scheduled(watch),
         }
     }
 
-    /// Lets everything happen that happens until then, and makes it that late. In manual mode time
-    /// stands still.
+    /// Processes all events up to `until_us`, and advances the clock to that time. In manual mode the clock
+    /// does not move.
     pub fn run_until<W: Watch>(&mut self, until_us: u64, watch: &mut W) {
         while let Some(next) = self.next()
             && next.at_us() <= until_us
         {
             self.happen(next, watch);
         }
+
         if !self.manual {
             self.pass_to(until_us);
         }
     }
 
-    /// Makes it that late, where nothing happens before.
+    /// Advances the clock to `until_us`. The caller ensures that no event is due earlier.
     pub fn pass_to(&mut self, until_us: u64) {
         if until_us > self.now_us {
             self.now_us = until_us;
@@ -397,20 +408,23 @@ impl World {
                 .position(writing)
                 .map(|slot| Due::new(self.now_us, Kind::Write, slot));
         }
+
         debug_assert!(
             self.agenda.is_of(&self.servers, &self.clients),
             "a change of a server or a client notes what it does next"
         );
+
         let arrives_us = self.network.next_arrival_us().unwrap_or(u64::MAX);
         let arrival = Due::new(arrives_us, Kind::Arrival, 0);
         let others = arrival.min(Due::new(self.schedules.next_us(), Kind::Schedule, 0));
         let next = others.min(self.agenda.first());
+
         let next = if next.at_us() < self.now_us { self.next_missed(others) } else { next };
         (!next.never_comes()).then_some(next)
     }
 
-    /// A server that was paused catches up now, not in the past. So mail that has waited for it comes before a timer
-    /// that ran out meanwhile, as at any instant.
+    /// Picks the next event when a resumed server has overdue ones. Overdue timers count as due now, so the
+    /// messages that waited for the server come first.
     #[cold]
     fn next_missed(&self, others: Due) -> Due {
         let timer = event_queue::first_timer(&self.servers).not_before(self.now_us);
@@ -418,7 +432,7 @@ impl World {
         next.not_before(self.now_us)
     }
 
-    // What happens by itself.
+    // Events that need no action: writes, timers and arrivals.
 
     fn finish_write<W: Watch>(&mut self, slot: usize, watch: &mut W) -> Option<EventId> {
         let id = self.servers[slot].node.id();
@@ -426,6 +440,7 @@ impl World {
         let (token, cause, last) = server.disk.finish(self.now_us)?;
         server.synced = token;
         self.plan(slot);
+
         let what = || What::Synced { token };
         let mut draft = self.begin(Some(id), [Some(cause), None], what, watch);
         self.release_waiting(id, token, draft.id);
@@ -433,11 +448,12 @@ impl World {
         Some(self.close(&draft, watch))
     }
 
-    /// Messages leave that waited for this write or an earlier one.
+    /// Sends the messages that waited for this write or an earlier one.
     fn release_waiting(&mut self, id: ServerId, token: Token, event: EventId) {
         if self.servers[id.slot()].waiting.is_empty() {
             return;
         }
+
         let mut waiting = std::mem::take(&mut self.servers[id.slot()].waiting);
         for Waiting { message, cause, .. } in waiting.extract_if(.., |waiting| waiting.after <= token) {
             self.send(message, cause, Some(event));
@@ -458,29 +474,32 @@ impl World {
             let term = server.node.term();
             server.fired = if server.fired.0 == term { (term, server.fired.1 + 1) } else { (term, 1) };
         }
+
         let causes = [running.map(|running| running.cause), by_hand];
         self.plan(id.slot());
+
         let mut draft = self.begin(Some(id), causes, || What::Fired { timer }, watch);
         self.on_server(id, Input::Fired(timer), &mut draft, watch);
         self.close(&draft, watch)
     }
 
-    /// A message has come to the end of its way: it is lost, waits in front of a paused server, or is
-    /// received.
+    /// Handles the next arriving message: drops it, queues it for a paused server, or delivers it.
     fn arrive<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
         let Packet { name: PacketName { from, to, .. }, doomed, .. } = self.network.next_to_arrive()?;
         let receiver = to.server().map(|id| &self.servers[id.slot()]);
         let (gone, paused) = receiver.map_or((false, false), |server| (!server.up, server.paused));
         let cut = self.network.is_cut(*from, *to).then_some(DropReason::Cut);
         let lost = doomed.or(cut).or(gone.then_some(DropReason::Down));
+
         if lost.is_some() || paused {
             return self.stop(lost, watch);
         }
+
         let Packet { name, content, cause, also, .. } = self.network.take_next()?;
         Some(self.deliver(name, content, [Some(cause), also], watch))
     }
 
-    /// The next message is lost, or waits in front of a paused server.
+    /// Drops the next message if it is `lost`, and otherwise puts it into its paused receiver's inbox.
     fn stop<W: Watch>(&mut self, lost: Option<DropReason>, watch: &mut W) -> Option<EventId> {
         let packet = self.network.take_next()?;
         let name = packet.name;
@@ -489,6 +508,7 @@ impl World {
             Some(reason) => What::Dropped { message: name, content: content(), reason },
             None => What::Queued { message: name, content: content() },
         };
+
         let draft = self.begin(None, [Some(packet.cause), packet.also], what, watch);
         if let (None, Some(id)) = (lost, name.to.server()) {
             self.servers[id.slot()].inbox.push(packet);
@@ -506,7 +526,8 @@ impl World {
     ) -> EventId {
         let what = || What::Delivered { message: name, content: content.clone() };
         let mut draft = self.begin(name.to.server(), causes, what, watch);
-        // A client never sees Raft's messages, nor a server an answer; nobody sends such a thing.
+
+        // Each kind of content travels only between the matching kinds of endpoint.
         match content {
             Content::Raft(message) => {
                 if let Endpoint::Server(id) = name.to {
@@ -526,12 +547,13 @@ impl World {
                 }
             }
         }
+
         self.close(&draft, watch)
     }
 
-    // What a server wants done.
+    // Stepping a server, and carrying out its effects.
 
-    /// Lets one thing happen to a server, and carries out what it wants done.
+    /// Feeds one input to a server, and carries out the effects, including held requests and a due snapshot.
     fn on_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
         self.step_server(id, input, draft, watch);
         self.go_on_with_held(id, draft, watch);
@@ -544,13 +566,15 @@ impl World {
         if self.guests.is_some() && self.seats.contains(id) {
             return self.step_guest(id, &input, draft, watch);
         }
+
         self.servers[id.slot()].node.step(input, self.rules, watch, &mut self.effects);
         if self.effects.is_empty() {
             return;
         }
+
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
-            // The two usual effects need no call, and no second copy.
+            // Fast path: handling the two commonest effects here saves a call and a copy.
             match effect {
                 Effect::Send(message, None) => self.send(message, draft.id, None),
                 Effect::SetTimer(timer, range) => self.set_timer(id, timer, range, draft.id),
@@ -560,7 +584,7 @@ impl World {
         self.effects = effects;
     }
 
-    /// Notes what a server does next, after one of its timers or writes has begun or ended.
+    /// Updates a server's entry in the event queue, after one of its timers or writes has begun or ended.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn plan(&mut self, slot: usize) {
         self.agenda.put(slot, &self.servers[slot]);
@@ -573,10 +597,12 @@ impl World {
                 if let Some(told) = &mut self.told {
                     told.wrote = Some(write.token);
                 }
+
                 let new_base = write.snapshot.as_ref().filter(|new| !new.keep);
                 let from = write.log.as_ref().map(|suffix| suffix.from);
                 let from = from.or(new_base.map(|new| new.snapshot.index.next()));
                 draft.log_from = draft.log_from.into_iter().chain(from).min();
+
                 server.disk.begin(write, self.options.fsync, self.now_us, draft.id);
                 self.plan(id.slot());
             }
@@ -648,14 +674,15 @@ impl World {
         } else {
             Shape::Uniform.within(server.election_draw(self.setup.seed), min_us, max_us)
         };
+
         let fires_us = self.now_us + server.by_its_clock(length_us);
         server.put_timer(timer, Some(Running { from_us: self.now_us, fires_us, cause }));
         self.plan(id.slot());
     }
 
-    // Events.
+    // Building events for the observer.
 
-    /// An event begins. Only watchers need to know its kind.
+    /// Begins an event. `what` is called only if the observer wants events.
     #[inline]
     fn begin<W: Watch>(
         &mut self,
@@ -667,6 +694,7 @@ impl World {
         let draft = self.draft(server);
         let compares = watch.watches() && watch.compares();
         self.unseen |= !compares;
+
         if watch.watches() {
             let change = if compares { self.unchanged(server) } else { None };
             self.told = Some(Event::new(draft.id, self.now_us, what(), server, causes, change));
@@ -674,7 +702,7 @@ impl World {
         draft
     }
 
-    /// The server as it is before an event.
+    /// Captures the server's state before an event.
     fn unchanged(&mut self, server: Option<ServerId>) -> Option<Change> {
         if std::mem::take(&mut self.unseen) {
             self.servers.iter_mut().for_each(Server::forget_told);
@@ -698,13 +726,14 @@ impl World {
         }
     }
 
-    /// The event is over: watchers hear what it was.
+    /// Ends an event, and reports it to the observer.
     #[inline]
     fn close<W: Watch>(&mut self, draft: &Draft, watch: &mut W) -> EventId {
         let Draft { id, server, client, acted, log_from, reborn, .. } = *draft;
         let event = if watch.watches() { self.event(draft) } else { None };
         let took_effect = &self.took_effect[..];
         let step = Stepped { event: id, server, client, acted, log_from, reborn, took_effect };
+
         watch.happened(self, &step, event);
         self.took_effect.clear();
         id
@@ -718,6 +747,7 @@ impl World {
                 change.after = server.tell();
             }
         }
+
         self.told.take()
     }
 }

@@ -1,7 +1,11 @@
-//! What guests answered in a run, so that the run can be replayed without their code.
+//! Records the steps of guests (servers that run somebody else's code), so that a run can be replayed without
+//! that code.
 //!
-//! It is kept in the text of [`Start::State`]: a line `guests` with their numbers, and then 1 for black boxes, a line with
-//! the cluster in shorthand, and a line of numbers for each step. Numbers keep the page's reader small.
+//! [`Start`] is released and cannot gain a variant, so the steps are stored in the text of [`Start::State`]:
+//!
+//! - a line `guests`, with their count, their ids, and a final 1 if they are black boxes;
+//! - a line with the cluster in shorthand;
+//! - a line of numbers for each step, which keeps the page's parser small.
 
 use super::recording::Start;
 use crate::i18n::say;
@@ -15,7 +19,7 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 const HEADER: &str = "guests ";
-/// No sum of such numbers overflows.
+/// The bound on parsed numbers, which keeps their sums from overflowing.
 const NUMBER_MAX: u64 = 1 << 40;
 const ROLES: [RoleName; 4] =
     [RoleName::Follower, RoleName::Candidate, RoleName::Leader, RoleName::PreCandidate];
@@ -29,13 +33,13 @@ pub struct Answers(pub Vec<Answer>);
 /// One step of a guest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// In which event.
+    /// The step's event.
     pub event: EventId,
-    /// When.
+    /// The step's time, in microseconds.
     pub at_us: u64,
-    /// Of whom.
+    /// The guest that took the step.
     pub server: ServerId,
-    /// What it did.
+    /// The guest's new state and effects.
     pub report: Report,
 }
 
@@ -55,7 +59,7 @@ impl Start {
         matches!(self, Start::State(text) if text.starts_with(HEADER))
     }
 
-    /// The shorthand of a state in which our own servers can begin.
+    /// Returns the initial cluster state in shorthand, without any guests' steps. `None` for a new cluster.
     #[doc(hidden)]
     #[must_use]
     pub fn shorthand(&self) -> Option<&str> {
@@ -67,7 +71,7 @@ impl Start {
     }
 }
 
-/// The world of a start with guests.
+/// Builds the initial world from a text with guests' steps.
 #[inline(never)]
 pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     let damaged = |line: usize| String::from(say!("error-recording-answers", line));
@@ -76,10 +80,12 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
     let header = header.and_then(|line| reader.line(line, Reader::header));
     let (seats, is_black_box) = header.ok_or_else(|| damaged(1))?;
+
     let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
     if !seats.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
         return Err(damaged(2));
     }
+
     world.seat(seats, Arc::new(read(text).map_err(damaged)?));
     if is_black_box {
         world.hide_state();
@@ -87,7 +93,7 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     Ok(world)
 }
 
-/// The answers of a start with guests.
+/// Parses the guests' steps in `start`. `None` if it has no guests or is damaged.
 pub(super) fn of(start: &Start) -> Option<Answers> {
     match start {
         Start::State(text) if start.has_guests() => read(text).ok(),
@@ -95,7 +101,7 @@ pub(super) fn of(start: &Start) -> Option<Answers> {
     }
 }
 
-/// The answers, or the number of a damaged line.
+/// Parses the guests' steps. An error holds the number of the damaged line.
 #[inline(never)]
 fn read(text: &str) -> Result<Answers, usize> {
     let mut reader = Reader { numbers: Vec::new(), commands: Vec::new() };
@@ -145,7 +151,7 @@ impl Reader {
         Some(HardState { term: Term(self.number()?), voted_for: self.server()? })
     }
 
-    /// 0 is a no-op. A command is its number, and the first time also its bytes.
+    /// Reads a payload: 0 for a no-op, or else a command's number, followed by its bytes on first use.
     fn payload(&mut self) -> Option<Payload> {
         let Some(known) = usize::try_from(self.number()?).ok()?.checked_sub(1) else {
             return Some(Payload::Noop);
@@ -227,6 +233,7 @@ impl Reader {
             progress: Vec::new(),
             effects: Vec::new(),
         };
+
         for _ in 0..self.number()? {
             report.progress.push((Index(self.number()?), Index(self.number()?)));
         }
@@ -238,7 +245,7 @@ impl Reader {
 }
 
 impl Answers {
-    /// The first of these answers before that event which the others lack.
+    /// Returns the first step before the event `before` that `others` lacks.
     pub(super) fn first_missing(&self, others: &Answers, before: EventId) -> Option<&Answer> {
         let mut others = others.0.iter();
         self.0
@@ -247,13 +254,13 @@ impl Answers {
             .find(|answer| !others.any(|it| it == *answer))
     }
 
-    /// The start of a run in which the guests on `seats` give these answers.
+    /// Encodes these steps as the start of a run in which the servers in `seats` are guests.
     #[must_use]
     pub fn start(&self, seats: ServerSet, shorthand: &str) -> Start {
         self.write(seats, false, shorthand)
     }
 
-    /// The same for the guests of a world.
+    /// Like [`Answers::start`], for the guests of `world`.
     #[doc(hidden)]
     #[must_use]
     pub fn start_in(&self, world: &World, shorthand: &str) -> Start {
@@ -265,8 +272,10 @@ impl Answers {
         writer.servers(seats);
         writer.numbers(is_black_box.then_some(1));
         writer.end_line();
+
         writer.text += shorthand;
         writer.text.push('\n');
+
         for answer in &self.0 {
             writer.answer(answer);
             writer.end_line();
@@ -313,6 +322,7 @@ impl Writer {
                 self.numbers([term.0, 0]);
                 continue;
             };
+
             let known = place(&self.commands, bytes);
             self.numbers([term.0, known + 1]);
             if known == self.commands.len() as u64 {

@@ -1,4 +1,4 @@
-//! One course of a run, with all that is known of it.
+//! A branch: one version of a run's history, with its recording and the results of replaying it.
 
 use super::checkpoints::Checkpoints;
 use super::document::{BranchData, Caption};
@@ -8,47 +8,48 @@ use crate::i18n::say;
 use crate::sim::Digest;
 use std::sync::Arc;
 
-/// Names a branch, as long as its timeline lives.
+/// Identifies a branch within its timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// What a branch is called that nobody has named.
+/// Returns the numbered name of a branch that the user has not named.
 pub(super) fn numbered(BranchId(id): BranchId) -> String {
     say!("branch-numbered", number = id).into()
 }
 
-/// One course of a run: a recording, where it left the course that it came from, and what is known of it.
+/// One version of a run's history: a recording, the point where it forked from its parent, and cached results
+/// of replaying it.
 #[derive(Clone, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
     pub(super) name: String,
-    /// Whether somebody gave it its name.
+    /// Whether the user chose the name.
     pub(super) named: bool,
     pub(super) parent: Option<BranchId>,
-    /// The number of events after which it left its parent.
+    /// The number of events shared with the parent.
     pub(super) fork: u64,
     pub(super) recording: Recording,
     pub(super) captions: Arc<Vec<Caption>>,
     pub(super) checkpoints: Checkpoints,
     pub(super) tape: Tape,
-    /// How far it was played or replayed.
+    /// The furthest moment played so far.
     pub(super) reached: Stamp,
-    /// How many violations the tape knows.
+    /// How many violations the term history has recorded.
     pub(super) violations: usize,
-    /// The digest there.
+    /// The digest at `reached`.
     pub(super) digest: Digest,
-    /// Whether it runs as its file or link says.
+    /// Checks the replay against the digests in the file or link.
     pub(super) comparison: Comparison,
-    /// Where the moment was when it was left, in events.
+    /// The position, in events, at which the user last left this branch.
     pub(super) left_at: u64,
-    /// Whether it was deleted, and can still be brought back.
+    /// Whether the branch is deleted, and kept only for undo.
     pub(super) deleted: bool,
-    /// For how many events its guests' answers hold. Without a number, they hold to the end of the recording.
+    /// How many events the guests' recorded steps cover. `None` means the whole recording.
     pub(super) answered: Option<u64>,
 }
 
 impl Branch {
-    /// A branch that begins with this run, which has only begun.
+    /// Creates a branch from a run that is still at its start.
     pub(super) fn beginning(id: BranchId, name: String, run: &Run, recording: Recording) -> Branch {
         Branch {
             id,
@@ -70,12 +71,13 @@ impl Branch {
         }
     }
 
-    /// A branch of a document, nothing of it done yet.
+    /// Loads a branch from a document, without replaying it.
     pub(super) fn read(id: BranchId, data: &BranchData) -> Result<Branch, RecordingError> {
         data.recording.check()?;
         let run = Run::from_start(&data.recording.setup, data.recording.start.clone())?;
         let named = !data.name.is_empty();
         let name = if named { data.name.clone() } else { numbered(id) };
+
         let mut branch = Branch::beginning(id, name, &run, data.recording.clone());
         branch.parent = data.parent.map(BranchId);
         branch.fork = data.fork;
@@ -86,67 +88,67 @@ impl Branch {
         Ok(branch)
     }
 
-    /// Its name in this timeline.
+    /// The branch's id within its timeline.
     #[must_use]
     pub fn id(&self) -> BranchId {
         self.id
     }
 
-    /// What it is called.
+    /// The branch's display name.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Whether somebody gave it that name.
+    /// Whether the user chose the name.
     #[must_use]
     pub fn is_named(&self) -> bool {
         self.named
     }
 
-    /// The branch that it left, and after how many events.
+    /// Returns the parent branch, and the number of events shared with it.
     #[must_use]
     pub fn origin(&self) -> Option<(BranchId, u64)> {
         Some((self.parent?, self.fork))
     }
 
-    /// The whole of it, its future included.
+    /// The whole recording, including the actions after the current moment.
     #[must_use]
     pub fn recording(&self) -> &Recording {
         &self.recording
     }
 
-    /// Its steps in words, if it is told.
+    /// The captions that explain the branch step by step, if any.
     #[must_use]
     pub fn captions(&self) -> &Arc<Vec<Caption>> {
         &self.captions
     }
 
-    /// What it looks like, as far as it is known.
+    /// The history of terms and roles, as far as the branch has been played.
     #[must_use]
     pub fn tape(&self) -> &Tape {
         &self.tape
     }
 
-    /// How many events of it are known.
+    /// How many events of the branch have been played.
     #[must_use]
     pub fn events_known(&self) -> u64 {
         self.tape.events()
     }
 
-    /// Up to which time it is known, in microseconds.
+    /// The furthest time played, in microseconds.
     #[must_use]
     pub fn known_us(&self) -> u64 {
         self.reached.at_us
     }
 
-    /// Whether the whole recording was done.
+    /// Whether the recording has been played to its end.
     #[must_use]
     pub fn is_known(&self) -> bool {
         self.reached >= self.recording.end
     }
 
-    /// Whether it runs as it did where it was written down.
+    /// Whether the branch replays as it was recorded.
     #[must_use]
     pub fn standing(&self) -> Standing {
         self.comparison.standing()
@@ -159,13 +161,13 @@ impl Branch {
         if let Standing::Differs(differs) = self.standing() { Some(differs) } else { None }
     }
 
-    /// By which meaning ([`SEMANTICS`]) it was written down.
+    /// The version of [`SEMANTICS`] with which the branch was recorded.
     #[must_use]
     pub fn made_by(&self) -> u32 {
         self.comparison.semantics()
     }
 
-    /// Somebody goes on with it: from now on it is this meaning's, whatever it was before.
+    /// Upgrades the recording to the current semantics, because the run is being continued.
     pub(super) fn go_on(&mut self) {
         if self.recording.semantics < SEMANTICS {
             self.recording.semantics = SEMANTICS;
@@ -178,8 +180,7 @@ impl Branch {
         self.recording.actions.get(run.recording.actions.len())
     }
 
-    /// Notes what is new of the run: events that nobody has seen, and how late it is. Whether there were
-    /// events.
+    /// Records the run's new events, violations and time. Returns whether there were new events.
     pub(super) fn note(&mut self, run: &Run) -> bool {
         let (known, events) = (self.tape.events(), run.world.events());
         for id in known..events {
@@ -187,10 +188,12 @@ impl Branch {
                 self.tape.note(event);
             }
         }
+
         for violation in run.violations().iter().skip(self.violations) {
             self.tape.note_violation(violation);
         }
         self.violations = self.violations.max(run.violations().len());
+
         self.reached = self.reached.max(run.stamp());
         if events > known {
             self.digest = run.digest();
@@ -200,7 +203,7 @@ impl Branch {
         events > known
     }
 
-    /// At the end of its recording: takes it over, if it is of an earlier meaning and ran as it did there.
+    /// At the end of the recording, upgrades it to the current semantics if all its digests matched.
     fn take_over(&mut self, run: &Run) {
         if self.is_known() && run.world.events() == self.tape.events() && self.pending(run).is_none() {
             self.comparison.end(Place::of(run));

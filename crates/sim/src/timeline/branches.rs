@@ -1,5 +1,5 @@
-//! The list of a timeline's branches: to look at another one, to name it, to delete it, to undo that; and
-//! the timeline as data.
+//! Manages a timeline's branches (switch, add, rename, delete, undo), and converts a timeline to and from a
+//! document.
 
 use super::branch::{Branch, BranchId, numbered};
 use super::document::{BRANCHES_MAX, BranchData, Caption, DOCUMENT, DigestMark, Document, Opening};
@@ -10,13 +10,13 @@ use crate::i18n::say;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// How many digests of a branch are written down, so that a replay can be compared with them.
+/// The most digests that are stored with a branch, for verifying later replays.
 const MARKS_MAX: usize = 32;
 /// How many changes of the list can be undone.
 const UNDO_MAX: usize = 20;
 
 impl Timeline {
-    /// What the document is called; empty when nobody has named it.
+    /// The document's name, which may be empty.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
@@ -32,14 +32,13 @@ impl Timeline {
         self.branches.iter().filter(|branch| !branch.deleted)
     }
 
-    /// One of them.
+    /// Looks up a branch that is not deleted.
     #[must_use]
     pub fn find_branch(&self, id: BranchId) -> Option<&Branch> {
         self.branches().find(|branch| branch.id == id)
     }
 
-    /// The branch under which this one stands in the tree: the nearest of those that it comes from that
-    /// was not deleted.
+    /// Returns the nearest ancestor of `branch` that is not deleted.
     #[must_use]
     pub fn parent(&self, branch: &Branch) -> Option<BranchId> {
         let mut parent = branch.parent;
@@ -53,12 +52,14 @@ impl Timeline {
         parent
     }
 
-    /// Looks at another branch, where it was looked at last. Whether it is there.
+    /// Makes another branch current, at its start; [`Timeline::left_at`] says where to seek. Returns false if
+    /// it does not exist.
     pub fn switch(&mut self, id: BranchId) -> bool {
         let Some(branch) = self.find_branch(id) else { return false };
         if id == self.current {
             return true;
         }
+
         let run = Run::taken_up(branch.checkpoints.before_event(0), &branch.recording);
         self.leave();
         self.run = run;
@@ -67,7 +68,7 @@ impl Timeline {
         true
     }
 
-    /// Where a branch was looked at last.
+    /// Returns the position at which the user last left a branch.
     #[must_use]
     pub fn left_at(&self, id: BranchId) -> Target {
         match self.find_branch(id).map(|branch| (branch.left_at, branch.events_known(), branch.is_known())) {
@@ -76,7 +77,7 @@ impl Timeline {
         }
     }
 
-    /// Remembers where the branch is left.
+    /// Saves the position in the current branch and thins its checkpoints, before a switch.
     pub(super) fn leave(&mut self) {
         let events = self.run.world.events();
         let branch = self.branch_mut();
@@ -84,10 +85,11 @@ impl Timeline {
         branch.checkpoints.rest();
     }
 
-    /// Adds a recording with a course of its own, told in steps or not, at its beginning; or finds it.
+    /// Adds a recording as a branch without a parent. If a branch already has that recording, replaces its
+    /// captions and returns it.
     ///
     /// # Errors
-    /// When it makes no run.
+    /// If the recording is invalid.
     pub fn add(
         &mut self,
         recording: &Recording,
@@ -95,7 +97,7 @@ impl Timeline {
         captions: Vec<Caption>,
     ) -> Result<BranchId, RecordingError> {
         recording.check()?;
-        // What is added comes from here, whoever made what it was taken from.
+        // Added recordings were produced by this version, even if they derive from an older one.
         let recording = &Recording { semantics: SEMANTICS, ..recording.clone() };
         if let Some(same) =
             self.branches.iter_mut().find(|branch| !branch.deleted && branch.recording == *recording)
@@ -103,6 +105,7 @@ impl Timeline {
             same.captions = Arc::new(captions);
             return Ok(same.id);
         }
+
         let run = Run::from_start(&recording.setup, recording.start.clone())?;
         let id = self.new_id();
         let mut branch = Branch::beginning(id, name.to_owned(), &run, recording.clone());
@@ -113,14 +116,14 @@ impl Timeline {
         Ok(id)
     }
 
-    /// Tells a branch in steps, or no longer.
+    /// Replaces a branch's captions.
     pub fn tell(&mut self, id: BranchId, captions: Vec<Caption>) {
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id) {
             branch.captions = Arc::new(captions);
         }
     }
 
-    /// Names a branch. An empty name gives it its number back.
+    /// Renames a branch. An empty name restores the numbered default.
     pub fn rename(&mut self, id: BranchId, name: &str) {
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id && branch.name != name) {
             let named = std::mem::replace(&mut branch.named, !name.is_empty());
@@ -130,26 +133,27 @@ impl Timeline {
         }
     }
 
-    /// Names a branch after what was done in it, unless somebody has named it.
+    /// Gives a branch a generated name, unless the user has named it.
     pub fn call(&mut self, id: BranchId, name: String) {
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id && !branch.named) {
             branch.name = name;
         }
     }
 
-    /// Deletes a branch; what came from it stays. Whether it could be: the one that is looked at cannot.
+    /// Deletes a branch, but not its children. Returns false for the current branch or an unknown one.
     pub fn delete(&mut self, id: BranchId) -> bool {
         let current = self.current;
         let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id && id != current) else {
             return false;
         };
+
         branch.deleted = true;
         branch.checkpoints.rest();
         self.remember(Undo::Deleted(id));
         true
     }
 
-    /// Undoes the last change of the list. Which branch it was about, if there was one.
+    /// Undoes the last rename or deletion, and returns the branch concerned.
     pub fn undo(&mut self) -> Option<BranchId> {
         let undo = self.undo.pop()?;
         let (Undo::Deleted(id) | Undo::Renamed(id, ..)) = undo;
@@ -182,7 +186,8 @@ impl Timeline {
         id
     }
 
-    /// Where there are too many branches, the oldest goes that nobody has named or looks at.
+    /// Deletes the oldest branches above [`BRANCHES_MAX`], unnamed ones first. The current and the newest
+    /// branch stay.
     pub(super) fn make_room(&mut self) {
         while self.branches().count() > BRANCHES_MAX {
             let (current, last) = (self.current, self.branches.last().map(|branch| branch.id));
@@ -195,8 +200,7 @@ impl Timeline {
         }
     }
 
-    /// Goes on with the branch that is looked at, by this meaning, whichever it was made by. To act at its end
-    /// or to let time go by there does that as well.
+    /// Upgrades the current branch to the current semantics. Acting or advancing time at its end does so too.
     pub fn go_on_here(&mut self) {
         self.branch_mut().go_on();
     }
@@ -206,7 +210,7 @@ impl Document {
     /// A document of one run with its digests, by which a later version can tell whether it replays the same. This replays the run.
     ///
     /// # Errors
-    /// When the recording makes no run.
+    /// If the recording is invalid.
     pub fn with_digests(recording: &Recording) -> Result<Document, RecordingError> {
         let mut timeline = Timeline::of(recording)?;
         while !timeline.seek(Target::End, u64::MAX / 2) {}
@@ -216,9 +220,9 @@ impl Document {
     }
 }
 
-// As data.
+// Conversion to and from documents.
 impl Timeline {
-    /// The whole timeline as data, with the moment as the one to open at.
+    /// Returns the whole timeline as a document that opens at the current moment.
     #[must_use]
     pub fn document(&self) -> Document {
         let ids: Vec<BranchId> = self.branches().map(|branch| branch.id).collect();
@@ -231,6 +235,7 @@ impl Timeline {
             marks: marks(branch),
             captions: branch.captions.to_vec(),
         };
+
         Document {
             wavetank: DOCUMENT,
             name: self.name.clone(),
@@ -240,19 +245,21 @@ impl Timeline {
         }
     }
 
-    /// A document, at the beginning of its current branch: [`Timeline::seek`] does it.
+    /// Opens a document at the start of its current branch. Use [`Timeline::seek`] to replay it.
     ///
     /// # Errors
-    /// When a branch makes no run.
+    /// If a branch is invalid.
     pub fn open(document: &Document) -> Result<Timeline, RecordingError> {
         let branches: Result<Vec<Branch>, RecordingError> =
             (0..).map(BranchId).zip(&document.branches).map(|(id, data)| Branch::read(id, data)).collect();
         let branches = branches?;
+
         let current = BranchId(document.current);
         let first = branches.iter().find(|branch| branch.id == current).or(branches.first());
         let Some(first) = first else {
             return Err(RecordingError::Unreadable(Unread::lacks(say!("error-no-branch"))));
         };
+
         Ok(Timeline {
             name: document.name.clone(),
             current: first.id,
@@ -266,12 +273,13 @@ impl Timeline {
     }
 }
 
-/// Digests at some places of a branch, and at its end.
+/// Returns digests from a sample of a branch's checkpoints, and from its end.
 fn marks(branch: &Branch) -> Vec<DigestMark> {
     if !branch.is_known() || branch.recording.semantics < SEMANTICS {
-        // What its document says of it still holds: of an earlier meaning, or as far as anybody knows.
+        // The branch is not fully replayed, or has older semantics, so keep the digests from its document.
         return branch.comparison.marks().to_vec();
     }
+
     let checkpoints: Vec<DigestMark> = branch
         .checkpoints
         .iter()
@@ -280,6 +288,7 @@ fn marks(branch: &Branch) -> Vec<DigestMark> {
         .collect();
     let every = checkpoints.len().div_ceil(MARKS_MAX - 1).max(1);
     let mut marks: Vec<DigestMark> = checkpoints.into_iter().step_by(every).collect();
+
     let end = DigestMark { events: branch.events_known(), digest: branch.digest };
     marks.retain(|mark| mark.events < end.events);
     marks.push(end);

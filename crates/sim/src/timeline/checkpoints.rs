@@ -1,8 +1,8 @@
-//! Where a run can be taken up again without doing it from its beginning.
+//! Checkpoints, from which a run can be resumed without a replay from its start.
 //!
-//! A checkpoint is a world and its checker, which share with the next one what has not changed between
-//! them. Near the moment that is looked at checkpoints stand close together, far from it they thin out:
-//! what is far is seldom gone to, and then a longer replay is bearable.
+//! A checkpoint is a copy of the world and its checker, and shares unchanged data with its neighbours.
+//! Checkpoints are dense near the current moment and sparse far from it, where seeks are rare and a longer
+//! replay is acceptable.
 
 use super::Run;
 use crate::check::Checker;
@@ -10,13 +10,13 @@ use crate::sim::{Digest, World};
 use std::ops::Range;
 use std::sync::Arc;
 
-/// A checkpoint is taken after this many events. To do that many again takes a few milliseconds.
+/// The number of events between new checkpoints. Replaying that many takes a few milliseconds.
 const STRIDE: u64 = 2048;
-/// This many checkpoints stand between the moment and one that is twice as far: the distance between two
-/// is at most this part of the distance to the moment.
+/// Thinning keeps the gap between two checkpoints within 1/`DENSITY` of their distance from the current
+/// moment.
 const DENSITY: u64 = 128;
 
-/// A moment of a run, right after an event, from which it can be done again.
+/// The state of a run right after an event, from which it can be resumed.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub(super) world: World,
@@ -41,31 +41,31 @@ impl Checkpoint {
     }
 }
 
-/// The checkpoints of a branch, in order. The first is its beginning. Clones share them.
+/// The checkpoints of a branch, in order, beginning with its start. Clones share them.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     all: Vec<Arc<Checkpoint>>,
-    /// Between these numbers of events none is to be taken, as far as was looked: every event asks.
+    /// A range of event counts that needs no new checkpoint. It saves a search after every event.
     complete: Range<u64>,
 }
 
 impl Checkpoints {
-    /// Only the beginning.
+    /// Creates a list with one checkpoint, at the run's start.
     pub(super) fn beginning(run: &Run) -> Checkpoints {
         Checkpoints { all: vec![Arc::new(Checkpoint::of(run))], complete: 0..0 }
     }
 
-    /// The last one with at most this many events.
+    /// Returns the last checkpoint with at most this many events.
     pub(super) fn before_event(&self, events: u64) -> &Arc<Checkpoint> {
         self.last_of(self.all.partition_point(|checkpoint| checkpoint.events() <= events))
     }
 
-    /// The last one that is not later than that, in microseconds.
+    /// Returns the last checkpoint at or before `at_us`.
     pub(super) fn before_us(&self, at_us: u64) -> &Arc<Checkpoint> {
         self.last_of(self.all.partition_point(|checkpoint| checkpoint.world.now_us() <= at_us))
     }
 
-    /// The last of the first `n`: at least the beginning.
+    /// Returns the last of the first `n` checkpoints, or the start if `n` is 0.
     fn last_of(&self, n: usize) -> &Arc<Checkpoint> {
         &self.all[n.saturating_sub(1)]
     }
@@ -74,19 +74,20 @@ impl Checkpoints {
         self.all.iter()
     }
 
-    /// Those with at most this many events. A branch that begins there shares them.
+    /// Returns the checkpoints with at most this many events, for a branch that forks there.
     pub(super) fn until(&self, events: u64) -> Checkpoints {
         let shared =
             self.all.iter().filter(|checkpoint| checkpoint.events() <= events.max(self.all[0].events()));
         Checkpoints { all: shared.cloned().collect(), complete: 0..0 }
     }
 
-    /// Takes one, if the last one before it lies far enough back.
+    /// Takes a checkpoint if the previous one is at least [`STRIDE`] events back.
     pub(super) fn offer(&mut self, run: &Run) {
         let events = run.world.events();
         if self.complete.contains(&events) {
             return;
         }
+
         let place = self.all.partition_point(|checkpoint| checkpoint.events() <= events);
         let mut last = self.last_of(place).events();
         if events >= last + STRIDE {
@@ -97,12 +98,12 @@ impl Checkpoints {
         self.complete = last..last + STRIDE;
     }
 
-    /// Nobody looks at this branch any more: fewer are enough.
+    /// Drops most checkpoints of a branch that is no longer shown.
     pub(super) fn rest(&mut self) {
         self.thin(u64::MAX / 2, u64::MAX / 2 / (STRIDE * 16));
     }
 
-    /// Leaves out those that stand closer together than their distance from the moment asks for.
+    /// Drops checkpoints that are denser than their distance from event `here` requires.
     fn thin(&mut self, here: u64, density: u64) {
         let mut kept: Vec<Arc<Checkpoint>> = Vec::with_capacity(self.all.len());
         for (n, checkpoint) in self.all.iter().enumerate() {
@@ -111,7 +112,7 @@ impl Checkpoints {
                     let gap = after.events() - before.events();
                     gap > here.abs_diff(checkpoint.events()) / density
                 }
-                // The beginning, and the last one.
+                // Always keep the first and the last checkpoint.
                 _ => true,
             };
             if needed {

@@ -1,8 +1,8 @@
-//! Two runs side by side: up to where they are the same, what differs first, and what differs at the end.
+//! Compares two runs: the first event that differs, and the differences between their final states.
 //!
-//! Both are done again, event by event, and their digests say when they part. Branches of one timeline are
-//! taken up shortly before the one left the other. It is done in slices, so that a page stays alive
-//! ([`Comparing::go_on`]), and at most [`COMPARED_MAX`] events of each are done again.
+//! Both runs are replayed in lockstep until their digests differ. Branches of one timeline start from a
+//! checkpoint before their fork. The work is done in slices to keep the page responsive
+//! ([`Comparing::go_on`]), for at most [`COMPARED_MAX`] events of each run.
 
 use super::branch::{Branch, BranchId};
 use super::checkpoints::Checkpoint;
@@ -21,99 +21,100 @@ const TOLD_MAX: usize = 40;
 /// The most entries of a log that are listed.
 const ENTRIES_MAX: usize = 60;
 
-/// Something of the one run, and of the other.
+/// One value for each of the two compared runs.
 pub type Pair<T> = [T; 2];
 
-/// Two runs that are being compared.
+/// A comparison of two runs in progress.
 #[derive(Clone, Debug)]
 pub struct Comparing {
     sides: Pair<Side>,
     parting: Option<Parting>,
-    /// After how many events it is enough.
+    /// The event count at which the comparison stops.
     until: u64,
 }
 
-/// One run that is done again.
+/// One of the two runs being replayed.
 #[derive(Clone, Debug)]
 struct Side {
     run: Run,
     recording: Recording,
     tape: Tape,
-    /// What clients were told since it was taken up.
+    /// The client requests that ended since the comparison began.
     finished: Map<(ClientId, u32), Finished>,
     over: bool,
-    /// Whether there was more to do than is compared.
+    /// Whether the replay stopped at the limit of events.
     cut_short: bool,
 }
 
-/// Where two runs part.
+/// The point at which two runs diverge.
 #[derive(Clone, Debug)]
 pub struct Parting {
     /// How many events are the same in both.
     pub same: u64,
-    /// When the last of them was, in microseconds.
+    /// The time of the last common event, in microseconds.
     pub same_until_us: u64,
-    /// The first event that is not; nothing where the run has ended.
+    /// Each run's first differing event, or `None` if that run has ended.
     pub first: Pair<Option<Arc<Event>>>,
-    /// Both runs right after it, to find words for it.
+    /// Both runs right after that event, as context for describing it.
     pub runs: Pair<Run>,
 }
 
-/// What comparing two runs has come to.
+/// The result of comparing two runs.
 #[derive(Clone, Debug)]
 pub struct Comparison {
-    /// Where they part; nothing if all that happens in one happens in the other.
+    /// Where the runs diverge, or `None` if all compared events are equal.
     pub parting: Option<Parting>,
-    /// What differs at their ends.
+    /// The differences between the final states.
     pub differences: Vec<Difference>,
-    /// What they look like.
+    /// Each run's history of terms and roles.
     pub tapes: Pair<Tape>,
-    /// When they end, in microseconds.
+    /// Each run's end time, in microseconds.
     pub end_us: Pair<u64>,
-    /// Whether one of them goes on after the last event that was compared.
+    /// Whether either run continues beyond the last compared event.
     pub cut_short: bool,
 }
 
-/// What a server is.
+/// A server's role and term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Is {
-    /// Its role; nothing when it has crashed.
+    /// The role, or `None` if the server has crashed.
     pub role: Option<RoleName>,
     /// currentTerm.
     pub term: Term,
 }
 
-/// What a client knows of a request.
+/// How far a client's request has got.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Knows {
-    /// It was not asked.
+    /// This run has no such request.
     NotAsked,
-    /// It waits.
+    /// The request is queued or awaits its answer.
     Waits,
-    /// It is over, and that came of it.
+    /// The request has ended with this outcome.
     Over(Outcome),
 }
 
-/// Something that differs at the end.
+/// A difference between the final states of two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// How long they are: in microseconds, and in events.
+    /// The runs' lengths, in microseconds and in events.
     Length(Pair<(u64, u64)>),
     /// Who was elected in a term.
     Leader(Term, Pair<Option<ServerId>>),
-    /// What a server is; nothing where it is not there.
+    /// A server's role and term. `None` if a run lacks that server.
     Server(ServerId, Pair<Option<Is>>),
-    /// A log: from which index on it differs, the terms of some entries from there on, and how many there are.
+    /// A server's log: the first differing index and, from there on, the first few terms and the number of
+    /// entries.
     Log(ServerId, Index, Pair<(Vec<Term>, u64)>),
     /// commitIndex.
     Commit(ServerId, Pair<Index>),
-    /// What the state machine that is furthest has for a key.
+    /// A key's value in the state machine that has applied the most entries.
     Value(String, Pair<Option<String>>),
     /// What became of a request.
     Request(ClientId, u32, Op, Pair<Knows>),
-    /// A promise that was broken, and when, in microseconds.
+    /// A violated property, with the time of the violation in microseconds.
     Broken(Property, Pair<Option<u64>>),
-    /// The number of further differences of that kind, which are not listed.
+    /// The number of further differences of the preceding kind, which are not listed.
     More(usize),
 }
 
@@ -129,21 +130,23 @@ impl Side {
         side
     }
 
-    /// Lets the next thing happen. Whether there was anything.
+    /// Replays one event or action. Returns false at the end of the recording.
     fn step(&mut self) -> bool {
         let (events, violations) = (self.run.world.events(), self.run.violations().len());
         let pending = self.recording.actions.get(self.run.recording.actions.len()).cloned();
         let until = pending.as_ref().map_or(self.recording.end, |stamped| stamped.when);
+
         if self.run.happens_before(until) {
             self.run.step();
         } else if let Some(stamped) = pending {
             self.run.world.pass_to(stamped.when.at_us);
-            // What did nothing then does nothing now; the event says so.
+            // Recordings include refused actions, so a refusal is not an error here.
             let _ = self.run.act(stamped.action);
         } else {
             self.run.world.pass_to(until.at_us);
             self.over = true;
         }
+
         for id in events..self.run.world.events() {
             let Some(event) = self.run.event(EventId(id)) else { continue };
             self.tape.note(event);
@@ -157,7 +160,7 @@ impl Side {
         !self.over
     }
 
-    /// What its clients know, as far as it is known since it was taken up.
+    /// Returns the pending client requests, and those that ended since the comparison began.
     fn requests(&self) -> Map<(ClientId, u32), (Op, Knows)> {
         let over =
             self.finished.iter().map(|(&name, it)| (name, (it.op.clone(), Knows::Over(it.outcome.clone()))));
@@ -175,10 +178,10 @@ impl Side {
 }
 
 impl Comparing {
-    /// Two recordings, from their beginnings.
+    /// Begins to compare two recordings from their starts.
     ///
     /// # Errors
-    /// When one of them makes no run.
+    /// If either recording is invalid.
     pub fn new(recordings: Pair<&Recording>) -> Result<Comparing, RecordingError> {
         let side = |recording: &Recording| {
             recording.check()?;
@@ -189,27 +192,28 @@ impl Comparing {
         Ok(Comparing::of([side(recordings[0])?, side(recordings[1])?]))
     }
 
-    /// Two ways to go on from the moment at which a run is. Each recording begins with what was done in it.
+    /// Begins to compare two continuations of `run`. Each recording must begin with the run's actions so far.
     #[must_use]
     pub fn onwards(run: &Run, recordings: Pair<Recording>) -> Comparing {
         let tape = Tape::begin(run.world());
         Comparing::of(recordings.map(|recording| Side::new(run.clone(), recording, tape.clone())))
     }
 
-    /// Two branches of a timeline, from shortly before the one left the other. Nothing if one of them is not
-    /// there.
+    /// Begins to compare two branches from shortly before their fork. `None` if either does not exist.
     #[must_use]
     pub fn branches(timeline: &Timeline, ids: Pair<BranchId>) -> Option<Comparing> {
         let branches = [timeline.find_branch(ids[0])?, timeline.find_branch(ids[1])?];
         let shared = shared(&timeline.branches, branches);
         let before = |branch: &Branch| Arc::clone(branch.checkpoints.before_event(shared));
         let [one, other] = branches.map(before);
-        // What they share has the same checkpoints, wherever they are kept.
+
+        // A checkpoint in the shared prefix is valid for both branches, so both start from the earlier one.
         let begin: Pair<Arc<Checkpoint>> = match (shared > 0, one.events() <= other.events()) {
             (false, _) => [one, other],
             (true, true) => [Arc::clone(&one), one],
             (true, false) => [Arc::clone(&other), other],
         };
+
         let side = |branch: &Branch, begin: &Checkpoint| {
             let run = Run::taken_up(begin, &branch.recording);
             Side::new(run, branch.recording.clone(), branch.tape.until(begin.events()))
@@ -227,18 +231,20 @@ impl Comparing {
         comparing
     }
 
-    /// Compares at most `budget` more events in each run. What came of it, once it is done.
+    /// Compares at most `budget` more steps of each run. Returns the result once the comparison is complete.
     pub fn go_on(&mut self, budget: u64) -> Option<Comparison> {
         for _ in 0..budget {
             if self.sides.iter().all(|side| side.over) {
                 return Some(self.result());
             }
+
             match self.parting {
                 None => self.step_together(),
                 Some(_) => self.sides.iter_mut().filter(|side| !side.over).for_each(|side| {
                     side.step();
                 }),
             }
+
             for side in self.sides.iter_mut().filter(|side| side.run.world.events() >= self.until) {
                 side.cut_short = !side.over;
                 side.over = true;
@@ -278,7 +284,7 @@ impl Comparing {
     }
 }
 
-/// How many events two branches have in common by their origin.
+/// Returns how many events two branches share through their common ancestor.
 fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
     let way = |branch: &Branch| {
         let (mut way, mut limit, mut origin) = (vec![(branch.id, u64::MAX)], u64::MAX, branch.origin());
@@ -289,6 +295,7 @@ fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
         }
         way
     };
+
     let other = way(branches[1]);
     let meets = |&(id, limit): &(BranchId, u64)| {
         other.iter().find(|(there, _)| *there == id).map(|(_, other)| limit.min(*other))
@@ -296,7 +303,7 @@ fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
     way(branches[0]).iter().find_map(meets).unwrap_or(0)
 }
 
-/// Whether two runs begin alike: else no event of theirs can be called the same.
+/// Whether two runs start in the same state. If not, none of their events count as common.
 fn is_alike([one, other]: &Pair<Side>) -> bool {
     one.run.digest() == other.run.digest()
         && one.run.world.events() == other.run.world.events()
@@ -310,20 +317,24 @@ fn differences(one: &Side, other: &Side) -> Vec<Difference> {
     if length[0] != length[1] {
         all.push(Difference::Length(length));
     }
+
     let leaders = [one, other].map(|side| Map::from_iter(side.run.checker().leaders()));
     add(
         &mut all,
         unequal(&leaders).map(|(term, two)| Difference::Leader(term, two.map(Option::<&ServerId>::copied))),
     );
+
     let ids = Set::from_iter(one.run.world.ids().chain(other.run.world.ids()));
     for id in ids {
         of_server(id, [one, other].map(|side| side.run.world.server(id)), &mut all);
     }
+
     let values = [one, other].map(values);
     add(
         &mut all,
         unequal(&values).map(|(key, two)| Difference::Value(key, two.map(Option::<&String>::cloned))),
     );
+
     let requests = [one, other].map(Side::requests);
     add(
         &mut all,
@@ -333,6 +344,7 @@ fn differences(one: &Side, other: &Side) -> Vec<Difference> {
             Some(Difference::Request(client, serial, op, knows))
         }),
     );
+
     let broken = [one, other]
         .map(|side| Map::from_iter(side.run.violations().iter().map(|it| (it.property, it.at_us))));
     add(
@@ -342,7 +354,7 @@ fn differences(one: &Side, other: &Side) -> Vec<Difference> {
     all
 }
 
-/// The keys that two maps do not have alike, with what each has there.
+/// Returns the keys at which two maps differ, with both values.
 fn unequal<'a, K: Ord + Clone, V: PartialEq>(
     maps: &'a Pair<Map<K, V>>,
 ) -> impl Iterator<Item = (K, Pair<Option<&'a V>>)> {
@@ -351,7 +363,7 @@ fn unequal<'a, K: Ord + Clone, V: PartialEq>(
     keys.into_iter().map(two).filter(|(_, [one, other])| one != other)
 }
 
-/// Adds differences of one kind, and how many more there are.
+/// Adds up to [`TOLD_MAX`] differences of one kind, and a count of the rest.
 fn add(all: &mut Vec<Difference>, mut some: impl Iterator<Item = Difference>) {
     all.extend(some.by_ref().take(TOLD_MAX));
     let more = some.count();
@@ -367,6 +379,7 @@ fn of_server(id: ServerId, two: Pair<Option<&Server>>, all: &mut Vec<Difference>
     if both[0] != both[1] {
         all.push(Difference::Server(id, both));
     }
+
     let [Some(one), Some(other)] = two else { return };
     let (first, last) = (
         one.node.log().first_index().max(other.node.log().first_index()),
@@ -381,13 +394,14 @@ fn of_server(id: ServerId, two: Pair<Option<&Server>>, all: &mut Vec<Difference>
         };
         all.push(Difference::Log(id, Index(from), [rest(one), rest(other)]));
     }
+
     let commit = [one.node.commit(), other.node.commit()];
     if commit[0] != commit[1] {
         all.push(Difference::Commit(id, commit));
     }
 }
 
-/// What the state machine holds that is furthest.
+/// Returns the contents of the state machine that has applied the most entries.
 fn values(side: &Side) -> Map<String, String> {
     let furthest = side.run.world.servers().iter().max_by_key(|server| server.node.applied());
     let held = furthest.into_iter().flat_map(|server| server.store.iter());

@@ -1,5 +1,5 @@
-//! The digest of a run: what happened, in a fixed encoding. Deliveries, timers, writes and changes of
-//! state are facts; guards, causes and words are not.
+//! Hashes events into a run's digest, in a fixed encoding. The digest covers deliveries, timers, writes and
+//! state changes, but not rule checks, causes or explanations.
 
 use crate::kv::{Command, Output};
 use crate::raft::{
@@ -8,10 +8,11 @@ use crate::raft::{
 };
 use crate::sim::{Answer, Brief, Content, Digest, Event, PacketName, What};
 
-/// Takes an event into a digest.
+/// Hashes an event into a digest.
 pub fn digest_event(digest: &mut Digest, event: &Event) {
     digest.word(event.at_us);
     digest.word(option(event.server));
+
     match &event.what {
         What::Acted { action, refused } => {
             digest.word(1);
@@ -49,6 +50,7 @@ pub fn digest_event(digest: &mut Digest, event: &Event) {
             digest.word(u64::from(client.0));
         }
     }
+
     if let Some(change) = &event.change {
         digest_brief(digest, &change.after);
     }
@@ -63,6 +65,7 @@ fn digest_packet(digest: &mut Digest, name: &PacketName, content: &Content) {
     digest.word(u64::from(from.code()) << 8 | u64::from(to.code()));
     digest.word(sent_us);
     digest.word(u64::from(k) << 8 | u64::from(copy));
+
     match content {
         Content::Raft(message) => digest_message(digest, message),
         Content::Request { serial, op, session, mode } => {
@@ -78,7 +81,8 @@ fn digest_packet(digest: &mut Digest, name: &PacketName, content: &Content) {
                 Answer::Done(Output::Done) => digest.word(0),
                 Answer::Done(Output::NoSession) => digest.word(3),
                 Answer::Done(Output::Outdated) => digest.word(4),
-                // These look like words, but are an encoding: what people read changes, and differs by language.
+                // These strings are part of the frozen encoding. They must not follow the texts that users
+                // see.
                 Answer::Done(Output::Value(value)) => {
                     digest.bytes(value.as_deref().unwrap_or("(nothing)").as_bytes());
                 }
@@ -101,6 +105,7 @@ fn digest_message(digest: &mut Digest, message: &Message) {
         digest.word(term);
         digest.word(index);
     };
+
     digest.word(message.term.0);
     match &message.body {
         Body::RequestVote { last_index, last_term, transfer } => {
@@ -173,7 +178,7 @@ fn digest_message(digest: &mut Digest, message: &Message) {
     }
 }
 
-/// Rounds are counted only where something needs them.
+/// Hashes a heartbeat round, unless it is 0, as in runs that use no feature that counts rounds.
 fn digest_round(digest: &mut Digest, round: Round) {
     if round > Round(0) {
         digest.word(30 << 48 | round.0);
@@ -207,6 +212,7 @@ fn digest_brief(digest: &mut Digest, brief: &Brief) {
         RoleName::Leader => 2,
         RoleName::PreCandidate => 3,
     };
+
     digest.word(role << 2 | u64::from(brief.up) << 1 | u64::from(brief.paused));
     digest.word(brief.term.0);
     digest.word(option(brief.voted_for) << 8 | option(brief.leader));

@@ -1,5 +1,4 @@
-//! A document: a run with all its branches, as data. One type for what is kept in the browser, saved as a
-//! file and sent as a link.
+//! The stored form of a run with all its branches, used for files, links and the browser's storage.
 
 use super::EVENTS_MAX;
 use super::link::{self, LINK_JSON_MAX, LinkError, TooLong};
@@ -13,9 +12,9 @@ use crate::spelling::Unread;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// The version of documents that this version writes. It reads this one and all before it.
+/// The document version that is written. Earlier versions can be read too.
 pub const DOCUMENT: u32 = 1;
-/// The most branches in a document: more than a person tells apart.
+/// The most branches in a document.
 pub const BRANCHES_MAX: usize = 64;
 /// The most actions in all branches of a document together. A branch repeats those before its fork.
 pub const DOCUMENT_ACTIONS_MAX: usize = 2 * ACTIONS_MAX;
@@ -27,60 +26,59 @@ pub const CAPTION_MAX: usize = 2000;
 pub const CAPTIONS_MAX: usize = 1000;
 /// The most digests of a branch.
 pub const MARKS_MAX: usize = 1000;
-/// The most digests in a link: they are chance, which can't be packed.
+/// The most digests in a link. Digests look random, so they do not compress.
 const LINK_MARKS_MAX: usize = 16;
 
 /// A run with all its branches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Document {
-    /// The version, [`DOCUMENT`]. By this field a document is told from a plain recording.
+    /// The version, [`DOCUMENT`]. This field distinguishes a document from a plain recording.
     pub wavetank: u32,
-    /// What the person calls it; may be empty.
+    /// The user's name for the run, which may be empty.
     #[serde(default)]
     pub name: String,
     /// The branches, at least one.
     #[serde(deserialize_with = "bounded")]
     pub branches: Vec<BranchData>,
-    /// Which branch is shown: its place in `branches`, from 0.
+    /// The index in `branches` of the branch to show.
     #[serde(default)]
     pub current: u32,
-    /// What is shown of it at first.
+    /// The playback position and state on opening.
     #[serde(default)]
     pub open: Opening,
 }
 
-/// One branch: a whole run.
+/// The stored form of a branch, which can be replayed on its own.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BranchData {
-    /// What the person calls it; may be empty.
+    /// The user's name for the branch, which may be empty.
     #[serde(default)]
     pub name: String,
-    /// The branch that it left: its place in the document. Without one it stands for itself.
+    /// The index of the branch from which this one forked, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent: Option<u32>,
-    /// After how many events it left its parent. Until then both are the same.
+    /// The number of events shared with the parent.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub fork: u64,
     /// The run, from its start.
     pub recording: Recording,
-    /// What its digest was, here and there and at the end: a replay that comes to something else says
-    /// from where on. In order of events.
+    /// Digests at some events and at the end, in order. They show where a later replay diverges.
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "bounded")]
     pub marks: Vec<DigestMark>,
-    /// What is told meanwhile. In order of events.
+    /// The captions to show during playback, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "bounded")]
     pub captions: Vec<Caption>,
 }
 
-/// The digest at a moment.
+/// A run's digest after a number of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DigestMark {
-    /// After this many events.
+    /// The number of events that the digest covers.
     pub events: u64,
-    /// The digest then; 16 hexadecimal digits as text, since 64 bits do not survive a JavaScript number.
+    /// Serialised as 16 hexadecimal digits, since a JavaScript number cannot hold 64 bits.
     #[serde(serialize_with = "write_digest", deserialize_with = "read_digest")]
     pub digest: Digest,
 }
@@ -89,20 +87,20 @@ pub struct DigestMark {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Caption {
-    /// Up to this many events; it begins where the one before ends.
+    /// The event count at which the caption ends. It begins where the previous one ends.
     pub until: u64,
-    /// What is told. Plain text.
+    /// The caption as plain text.
     pub text: String,
 }
 
-/// What is shown of a run when it is opened.
+/// The playback position and state with which a run opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Opening {
-    /// After how many events; without a number, at the end.
+    /// The position, in events. `None` means the end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub events: Option<u64>,
-    /// Whether time goes by, or stands still.
+    /// Whether playback starts at once.
     #[serde(default)]
     pub playing: bool,
 }
@@ -149,33 +147,33 @@ impl Listed for Caption {
     }
 }
 
-/// Why a text is no run that can be opened. Its text says what was wrong and what to do.
+/// Why a text cannot be opened as a run. The message says what is wrong and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DocumentError {
-    /// It is longer than [`TEXT_MAX`] bytes.
+    /// The text is longer than [`TEXT_MAX`] bytes.
     TooLong(usize),
-    /// It is neither a document nor a recording, and nobody can tell more; what it is instead.
+    /// The text is in no known format. Holds its general kind, such as JSON or binary.
     NotOurs(Kind),
-    /// It is something else that is known.
+    /// The text is in a known format that is not a run.
     Other(Kind),
-    /// It is no JSON, or something in it is not as it should be; with the parser's own words.
+    /// The JSON is malformed or has the wrong shape.
     Unreadable(Unread),
-    /// It was written by a later version.
+    /// A later version of Wavetank wrote the document.
     Newer(u32),
-    /// It has a version number that no version had.
+    /// The version number has never existed.
     NoVersion(u32),
     /// The recording can't be used.
     Recording(RecordingError),
-    /// The recording of one branch can't be used; which branch, from 1.
+    /// A branch's recording is invalid. Holds the branch's number, from 1.
     Branch(usize, RecordingError),
-    /// Something does not fit together; the sentence says what.
+    /// The document's parts contradict each other or exceed a limit.
     Inconsistent(Said),
     /// The link can't be opened.
     Link(LinkError),
 }
 
 impl DocumentError {
-    /// What was wrong and what to do, in whole sentences.
+    /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
     pub fn said(&self) -> Said {
         match self {
@@ -221,14 +219,14 @@ impl Document {
         }
     }
 
-    /// The branch that is shown. Of a document that passes [`Document::check`] there always is one.
+    /// Returns the current branch. Never `None` if [`Document::check`] passes.
     #[must_use]
     pub fn branch(&self) -> Option<&BranchData> {
         self.branches.get(usize::try_from(self.current).ok()?)
     }
 
-    /// The document with another branch, which leaves the one that is shown after this many events, has this
-    /// recording up to now, and is shown from now on. Without it, where there are as many as there can be.
+    /// Adds `recording` as the new current branch, forked from the old one after `events` events. Does
+    /// nothing if there are already [`BRANCHES_MAX`] branches.
     #[must_use]
     pub fn forked(mut self, recording: Recording, events: u64) -> Document {
         if self.branches.len() < BRANCHES_MAX {
@@ -248,7 +246,8 @@ impl Document {
         if text.len() > TEXT_MAX {
             return Err(DocumentError::TooLong(text.len()));
         }
-        // Some editors put a mark before the text.
+
+        // Some editors add a byte order mark.
         let text = text.trim_start_matches('\u{feff}');
         if text.trim_start().starts_with('{') {
             return Document::from_json(text);
@@ -263,11 +262,12 @@ impl Document {
             format: Option<u32>,
         }
 
-        // The version first: what else stands in a newer one, this version need not understand.
+        // Read the version first, since the rest of a newer document may not parse.
         let version: Version = serde_json::from_str(text).map_err(|why| match not_ours(text) {
             DocumentError::NotOurs(_) => unreadable(why),
             other => other,
         })?;
+
         match (version.wavetank, version.format) {
             (Some(0), _) => Err(DocumentError::NoVersion(0)),
             (Some(newer), _) if newer > DOCUMENT => Err(DocumentError::Newer(newer)),
@@ -288,7 +288,7 @@ impl Document {
         json::laid_out(&serde_json::to_string(self).expect("a document is plain data"))
     }
 
-    /// Whether it can be opened: its branches make runs, and its parts fit together.
+    /// Validates the version, the tree of branches and each recording.
     ///
     /// # Errors
     /// See [`DocumentError`].
@@ -298,6 +298,7 @@ impl Document {
             newer if newer > DOCUMENT => return Err(DocumentError::Newer(newer)),
             _ => {}
         }
+
         self.check_shape().map_err(DocumentError::Inconsistent)?;
         for (number, branch) in (1_usize..).zip(&self.branches) {
             branch
@@ -308,7 +309,7 @@ impl Document {
         Ok(())
     }
 
-    /// Whether the branches are a forest, and no part is too large.
+    /// Checks that the branches form a forest, and that no part is too large.
     fn check_shape(&self) -> Result<(), Said> {
         let count = self.branches.len();
         if count == 0 {
@@ -320,14 +321,16 @@ impl Document {
         if self.branch().is_none() {
             return Err(say!("error-no-current-branch", current = self.current, count));
         }
+
         within("name", &self.name, NAME_MAX)?;
         if self.open.events.is_some_and(|events| events > EVENTS_MAX) {
             return Err(say!("error-opens-too-late", most = EVENTS_MAX));
         }
+
         (0..count).try_for_each(|branch| self.check_parents(branch))
     }
 
-    /// Whether one comes to an end on the way from a branch to its parent, and to its parent.
+    /// Checks that a branch's ancestors exist and form no cycle.
     fn check_parents(&self, branch: usize) -> Result<(), Said> {
         let mut here = branch;
         for _ in 0..self.branches.len() {
@@ -341,41 +344,41 @@ impl Document {
     }
 }
 
-// As a link.
+// Conversion to and from links.
 impl Document {
-    /// What of it goes into a link: the branch that is shown, as one that stands for itself, with some of its
-    /// digests.
+    /// Returns the part that goes into a link: the current branch, without a parent and with fewer digests.
     #[must_use]
     pub fn for_link(&self) -> Document {
         let mut branches: Vec<_> = self.branch().cloned().into_iter().collect();
         for branch in &mut branches {
             (branch.parent, branch.fork) = (None, 0);
+
             let every = branch.marks.len().div_ceil(LINK_MARKS_MAX).max(1);
-            // The last one stays, since it says whether all went the same way.
+            // Count from the end to keep the last digest, which verifies the whole run.
             branch.marks = branch.marks.iter().rev().step_by(every).rev().copied().collect();
         }
+
         Document { branches, current: 0, ..self.clone() }
     }
 
-    /// What is packed into a link.
+    /// Returns the JSON that is compressed into a link.
     ///
     /// # Errors
-    /// When it is too much.
+    /// If the JSON exceeds [`LINK_JSON_MAX`] bytes.
     pub fn link_json(&self) -> Result<String, TooLong> {
         let json = serde_json::to_string(&self.for_link()).expect("a document is plain data");
         if json.len() > LINK_JSON_MAX { Err(TooLong::Bytes(json.len())) } else { Ok(json) }
     }
 
-    /// The link of the branch that is shown, from the `w` on: what stands behind the `#`. The page has the
-    /// browser do the packing, and calls [`link::link_of`] itself.
+    /// Returns the URL fragment for the current branch, without the `#`.
     ///
     /// # Errors
-    /// When it is too long.
+    /// If the link would be too long.
     pub fn to_link(&self) -> Result<String, TooLong> {
         link::pack(&self.link_json()?)
     }
 
-    /// Reads a link. Nothing where the text does not look like one.
+    /// Reads a link. Returns `None` if the text does not look like one.
     fn from_link(text: &str) -> Option<Result<Document, DocumentError>> {
         let json = link::unpack(text)?.map_err(DocumentError::Link);
         Some(json.and_then(|json| Document::from_json(&json)))
@@ -383,13 +386,13 @@ impl Document {
 }
 
 impl BranchData {
-    /// A branch that stands for itself.
+    /// Creates an unnamed branch without a parent.
     fn of(recording: Recording) -> BranchData {
         let name = String::new();
         BranchData { name, parent: None, fork: 0, recording, marks: Vec::new(), captions: Vec::new() }
     }
 
-    /// Whether its texts are short enough, and its lists in order.
+    /// Checks the branch's limits, and that its digests and captions are in order.
     fn check_texts(&self) -> Result<(), Said> {
         within("name", &self.name, NAME_MAX)?;
         if self.fork > EVENTS_MAX {
@@ -398,12 +401,14 @@ impl BranchData {
         if let Some(why) = Listed::too_many(&self.marks).or_else(|| Listed::too_many(&self.captions)) {
             return Err(why);
         }
+
         if !self.marks.is_sorted_by(|one, next| one.events < next.events) {
             return Err(say!("error-digests-out-of-order"));
         }
         if !self.captions.is_sorted_by_key(|caption| caption.until) {
             return Err(say!("error-captions-out-of-order"));
         }
+
         self.captions.iter().try_for_each(|caption| within("caption", &caption.text, CAPTION_MAX))
     }
 }
@@ -421,14 +426,14 @@ fn unreadable(why: serde_json::Error) -> DocumentError {
 /// Why a text that is neither a document nor a recording can't be opened.
 fn not_ours(text: &str) -> DocumentError {
     match recognise(text) {
-        // It only looks like a run.
+        // The text resembles a run, but has already failed to parse as one.
         Kind::Run => DocumentError::NotOurs(Kind::Json),
         kind @ (Kind::Empty | Kind::Json | Kind::Binary | Kind::Text) => DocumentError::NotOurs(kind),
         kind => DocumentError::Other(kind),
     }
 }
 
-/// What can't be read may be the work of another version, which its recordings tell.
+/// Looks for a recording with an unsupported version, which would explain a parse error better.
 fn newer_branch(text: &str) -> Option<DocumentError> {
     #[derive(Deserialize)]
     struct Branches {
@@ -438,6 +443,7 @@ fn newer_branch(text: &str) -> Option<DocumentError> {
     struct Branch {
         recording: Version,
     }
+
     let Branches { branches } = serde_json::from_str(text).ok()?;
     (1..).zip(branches).find_map(|(number, Branch { recording })| {
         recording.check().err().map(|why| DocumentError::Branch(number, why))

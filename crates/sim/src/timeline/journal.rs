@@ -1,8 +1,8 @@
-//! What was done in a run since it was last stored as a whole: short lines that are written before the
-//! action that they tell of, so that whatever breaks off then, nothing that was done is lost.
+//! A write-ahead log of the actions since a run was last saved in full. Each line is written before its
+//! action runs, so a crash loses no action.
 //!
-//! Lines have numbers that grow. A stored run knows the number of the last line that it contains, so a
-//! journal can be applied at any time, and twice.
+//! Lines have increasing numbers, and a saved run records the last line that it includes. So applying a
+//! journal is idempotent.
 
 use super::{Document, Stamp, Stamped};
 use serde::{Deserialize, Serialize};
@@ -10,33 +10,34 @@ use serde::{Deserialize, Serialize};
 /// The lines of a run's journal.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Journal {
-    /// The whole run when it began, or when its branches last changed. The text of a document, or nothing
-    /// where it could not be noted: then what follows can be told of no branch.
+    /// A line number and the document's text when the run began or its branches last changed. If the text
+    /// could not be written, it is `None`, and later lines cannot be applied.
     pub whole: Option<(u64, Option<String>)>,
-    /// What was done since, in the branch that is shown.
+    /// The later actions in the current branch, with their line numbers.
     pub actions: Vec<(u64, Stamped)>,
     /// The moment that was shown last, and the number of the last line before it.
     pub moment: Option<(u64, Moment)>,
 }
 
-/// A moment of a branch.
+/// A playback position in a branch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Moment {
-    /// When it is.
+    /// The position in virtual time.
     pub at: Stamp,
-    /// After how many events.
+    /// The position as a number of events.
     pub events: u64,
 }
 
 impl Journal {
-    /// Brings a stored run up to date; `stored` has the number of the last line that it contains. The same
-    /// form comes out. Nothing, if there is neither a stored run nor a whole one in the journal.
+    /// Applies the journal to a saved run. Both `stored` and the result pair a document with the last line
+    /// that it includes. Returns `None` if no valid document results.
     #[must_use]
     pub fn applied_to(self, stored: Option<(Document, u64)>) -> Option<(Document, u64)> {
         let known = stored.as_ref().map(|(_, line)| *line);
         let later = self.whole.filter(|(line, _)| known.is_none_or(|known| *line > known));
-        // Lines from there on tell of a branch that could not be noted.
+
+        // Lines from `until` on belong to a document that was not written or cannot be read.
         let mut until = u64::MAX;
         let read = |(line, text): (u64, Option<String>)| {
             let document = text.and_then(|text| Document::from_text(&text).ok());
@@ -44,10 +45,11 @@ impl Journal {
             document.map(|document| (document, line))
         };
         let (mut document, mut line) = later.and_then(read).or(stored)?;
+
         let current = usize::try_from(document.current).ok()?;
         let recording = &mut document.branches.get_mut(current)?.recording;
         for (number, stamped) in self.actions {
-            // What is out of order was written by nobody who knows the run.
+            // Skip actions that are out of order: they cannot belong to this run.
             if number > line && number < until && stamped.when >= recording.end {
                 recording.end = stamped.when;
                 recording.actions.push(stamped);
@@ -55,11 +57,13 @@ impl Journal {
                 line = number;
             }
         }
+
         if let Some((_, moment)) = self.moment.filter(|(number, _)| (line..until).contains(number)) {
             let past = moment.at < recording.end;
             recording.end = recording.end.max(moment.at);
             document.open.events = past.then_some(moment.events);
         }
+
         document.check().is_ok().then_some((document, line))
     }
 }

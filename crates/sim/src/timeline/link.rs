@@ -1,31 +1,32 @@
-//! A run as a link: all of it stands behind the `#` of the page's address, so no server ever sees it.
+//! Encodes a run in a URL fragment, which browsers never send to a server.
 //!
-//! `#w1.` and then, in the letters of base64url (RFC 4648 §5, without padding), the zlib stream (RFC 1950)
-//! of the document's JSON. The number is the version of this packing; the stream ends with a checksum.
-//! A link carries the branch that is shown and no other: whoever sends more sends a file. A note for the
-//! recipient may follow, after `&note=`; it is no part of the run.
+//! A link is `#w1.` followed by the document's JSON, as a zlib stream (RFC 1950, with a checksum) in unpadded
+//! base64url (RFC 4648 §5). The number is the version of this encoding. A link holds only the current branch.
+//! A note for the recipient may follow after `&note=`, and is not part of the run.
 //!
-//! A link to a lesson begins with `#l1.` and has the lesson's text in the place of the JSON.
+//! `#l1.` holds a lesson's text instead, and `#c1.` a learner's code.
 
 use crate::i18n::{Said, say};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use std::fmt;
 
-/// The version of links that this version writes. It reads this one and all before it.
+/// The link version that is written. Earlier versions can be read too.
 pub const LINK: u32 = 1;
-/// The longest link, in characters from the `w` on. Chromium shows no address above 32,768 characters, and a
-/// chat or a mail program that takes longer ones is hard to find; many stop much earlier, at 2,000 to 8,000.
+/// The most characters after the `#`. Chromium shows no address above 32,768 characters, and many chat and
+/// mail programs stop at 2,000 to 8,000.
 pub const LINK_MAX: usize = 32_000;
-/// The letter by which a link to a run begins, one to a lesson, and one to a learner's code.
+/// The first letter of a link to a run.
 const RUN: char = 'w';
+/// The first letter of a link to a lesson.
 const LESSON: char = 'l';
+/// The first letter of a link to a learner's code.
 const CODE: char = 'c';
-/// What stands between the run in a link and a note for the recipient, which is percent-encoded.
+/// Separates the run in a link from a percent-encoded note for the recipient.
 pub const NOTE: &str = "&note=";
-/// The most bytes of JSON in a link. It bounds what a few packed bytes can unfold into.
+/// The most bytes of JSON in a link, which guards against decompression bombs.
 pub const LINK_JSON_MAX: usize = 4 << 20;
-/// How hard to pack, of 10.
+/// The compression level, out of 10.
 const LEVEL: u8 = 9;
 
 /// Why a run does not fit into a link.
@@ -33,7 +34,7 @@ const LEVEL: u8 = 9;
 pub enum TooLong {
     /// The link would have this many characters.
     Characters(usize),
-    /// The run has this many bytes before they are packed.
+    /// The run has this many bytes before compression.
     Bytes(usize),
 }
 
@@ -52,24 +53,24 @@ impl std::error::Error for TooLong {}
 /// Why a link can't be opened. Its text says what was wrong and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// It was made by a later version.
+    /// A later version of Wavetank made the link.
     Newer(u32),
-    /// It has a version number that no version had.
+    /// The version is 0, which has never existed.
     NoVersion,
-    /// It has this many characters, more than [`LINK_MAX`].
+    /// The link has this many characters, more than [`LINK_MAX`].
     TooLong(usize),
-    /// A character that no link has, and its place from 1.
+    /// An invalid character and its position, from 1.
     Foreign(char, usize),
-    /// Its end is missing.
+    /// The link is truncated.
     CutOff,
-    /// Something in it was changed.
+    /// The compressed data is corrupt.
     Damaged,
-    /// It unfolds into more than [`LINK_JSON_MAX`] bytes.
+    /// The link decompresses to more than [`LINK_JSON_MAX`] bytes.
     Bomb,
 }
 
 impl LinkError {
-    /// What was wrong and what to do, in whole sentences.
+    /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
     pub fn said(&self) -> Said {
         match *self {
@@ -94,14 +95,14 @@ impl fmt::Display for LinkError {
 
 impl std::error::Error for LinkError {}
 
-/// Whether a text looks like a link: `w`, a version, and maybe more, at its beginning or behind the first `#`
-/// in it. What looks like one may still be broken.
+/// Whether the text, or its part after the first `#`, begins with `w` and a version. The link may still be
+/// damaged.
 #[must_use]
 pub fn is_link(text: &str) -> bool {
     find(text, RUN).is_some()
 }
 
-/// The version's digits and what follows.
+/// Splits a link that begins with `letter` into its version's digits and the rest.
 fn find(text: &str, letter: char) -> Option<(&str, &str)> {
     let text = text.trim();
     let text = text.split_once('#').map_or(text, |(_, hash)| hash).strip_prefix(letter)?;
@@ -109,19 +110,19 @@ fn find(text: &str, letter: char) -> Option<(&str, &str)> {
     (end > 0).then(|| text.split_at(end))
 }
 
-/// The document's JSON in a link; nothing where there is no link.
+/// Decodes the document's JSON. `None` if the text is not a link to a run.
 pub(super) fn unpack(text: &str) -> Option<Result<String, LinkError>> {
     let (version, rest) = find(text, RUN)?;
     Some(unfold(version, rest.split_once(NOTE).map_or(rest, |(run, _)| run)))
 }
 
-/// The lesson in a link; nothing where there is no link to one.
+/// Decodes a lesson's text. `None` if the text is not a link to a lesson.
 #[must_use]
 pub fn lesson(text: &str) -> Option<Result<String, LinkError>> {
     find(text, LESSON).map(|(version, rest)| unfold(version, rest))
 }
 
-/// A learner's code in a link; nothing where there is no link to any.
+/// Decodes a learner's code. `None` if the text is not a link to code.
 #[doc(hidden)]
 #[must_use]
 pub fn code(text: &str) -> Option<Result<String, LinkError>> {
@@ -134,23 +135,27 @@ fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
         newer if newer > LINK => return Err(LinkError::Newer(newer)),
         _ => {}
     }
+
     let head = 1 + version.len();
     let count = head + rest.chars().count();
     if count > LINK_MAX {
         return Err(LinkError::TooLong(count));
     }
+
     let letters = match rest.strip_prefix('.') {
         Some(letters) => letters,
         None => {
             return Err(rest.chars().next().map_or(LinkError::CutOff, |c| LinkError::Foreign(c, head + 1)));
         }
     };
-    // A bracket or a full stop that the text around the link has left on it.
+
+    // Ignore punctuation copied from the surrounding text, such as a bracket or a full stop.
     let letters = letters.trim_end_matches(|c| value(c).is_none());
     let bytes = decode(letters).map_err(|why| match why {
         LinkError::Foreign(character, place) => LinkError::Foreign(character, head + 1 + place),
         why => why,
     })?;
+
     let json = decompress_to_vec_zlib_with_limit(&bytes, LINK_JSON_MAX).map_err(|why| match why.status {
         TINFLStatus::HasMoreOutput => LinkError::Bomb,
         TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => LinkError::CutOff,
@@ -197,35 +202,34 @@ fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
     if count == 6 || bits != 0 { Err(LinkError::CutOff) } else { Ok(bytes) }
 }
 
-/// The link, from the `w` on, of a document's JSON. The page has the browser do the packing, which saves the code
-/// for it, and calls [`link_of`] itself.
+/// Compresses a document's JSON into a URL fragment, without the `#`.
 ///
 /// # Errors
-/// When it is too long.
+/// If the link would be too long.
 pub(super) fn pack(json: &str) -> Result<String, TooLong> {
     link_of(&compress_to_vec_zlib(json.as_bytes(), LEVEL))
 }
 
-/// The link, from the `w` on, of a document's JSON that was packed as a zlib stream.
+/// Encodes a document's zlib-compressed JSON as a URL fragment, without the `#`.
 ///
 /// # Errors
-/// When it is too long.
+/// If the link would be too long.
 pub fn link_of(packed: &[u8]) -> Result<String, TooLong> {
     written(RUN, packed)
 }
 
-/// The link, from the `l` on, of a lesson that was packed as a zlib stream.
+/// Encodes a zlib-compressed lesson as a URL fragment, without the `#`.
 ///
 /// # Errors
-/// When it is too long.
+/// If the link would be too long.
 pub fn link_of_lesson(packed: &[u8]) -> Result<String, TooLong> {
     written(LESSON, packed)
 }
 
-/// The link, from the `c` on, of a learner's code that was packed as a zlib stream.
+/// Encodes a learner's zlib-compressed code as a URL fragment, without the `#`.
 ///
 /// # Errors
-/// When it is too long.
+/// If the link would be too long.
 #[doc(hidden)]
 pub fn link_of_code(packed: &[u8]) -> Result<String, TooLong> {
     written(CODE, packed)

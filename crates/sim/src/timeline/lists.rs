@@ -1,17 +1,17 @@
-//! Lists that stop being read when they get too long, before they fill the memory.
+//! Deserialises lists with a length limit, so that an oversized file fails before it fills the memory.
 
 use crate::i18n::{Said, say};
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// What stands in a list that has a greatest length.
+/// An element of a list whose size is limited.
 pub(super) trait Listed: Sized {
-    /// What is too many in this list, if anything is: “there are more than 10 of them”.
+    /// Returns an error message if `list` exceeds the limit.
     fn too_many(list: &[Self]) -> Option<Said>;
 }
 
-/// Reads a list up to the first element that is too many.
+/// Deserialises a list, and fails at the first element above the limit.
 pub(super) fn bounded<'de, D, T>(deserializer: D) -> Result<Vec<T>, D::Error>
 where
     D: Deserializer<'de>,

@@ -1,7 +1,7 @@
-//! A run whose guests are still running, somewhere else.
+//! Lets a timeline follow guests whose code is running in a web worker.
 //!
-//! The world needs a guest's answer at once, and a browser's worker can't give it at once. So the guests play the
-//! same run ahead of this one, and their answers become part of the branch's recording. The run waits where they end.
+//! The world needs a guest's answer synchronously, which a worker cannot give. So the worker plays the same
+//! run ahead, and its answers are added to the branch's recording. Playback waits where they end.
 
 use super::answers;
 use super::{Stamped, Start, Timeline};
@@ -14,18 +14,18 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 #[doc(hidden)]
 impl Timeline {
-    /// Says whether somebody answers for the guests. Without that, their run can only be watched.
+    /// Sets whether the guests' code is running. If not, their run can be replayed but not changed.
     pub fn set_live(&mut self, is_live: bool) {
         self.is_live = is_live;
     }
 
-    /// Whether somebody answers for the guests.
+    /// Whether the guests' code is running.
     #[must_use]
     pub fn is_live(&self) -> bool {
         self.is_live
     }
 
-    /// Whether the next event has to wait for answers.
+    /// Whether the next event has to wait for the guests' answers.
     #[must_use]
     pub fn awaits_answers(&self) -> bool {
         let events = self.run.world.events();
@@ -36,23 +36,27 @@ impl Timeline {
     /// Takes the answers for the first `events` events of this branch, and does the actions that waited for them.
     ///
     /// # Errors
-    /// When they can't be read, or contradict earlier ones.
+    /// If the answers cannot be parsed, or contradict earlier ones.
     pub fn take_answers(&mut self, start: Start, events: u64) -> Result<(), Said> {
         let (old, new) = (answers::of(&self.recording().start), answers::of(&start));
         let (Some(old), Some(new)) = (old, new) else {
             return Err(say!("error-recording-answers", line = 1_u32));
         };
+
         let known = self.branch().answered.unwrap_or(self.events_known());
-        // The old ones may be more: an action takes the number of an event that was played ahead.
+        // The old list may have extra answers, since an action takes over the number of an event that was
+        // played ahead.
         if let Some(answer) = new.first_missing(&old, EventId(known.min(events))) {
             return Err(say!("guest-not-deterministic", server = answer.server));
         }
+
         if events >= known {
             self.run.world.seat(self.run.world.guest_seats(), Arc::new(new));
             self.run.recording.start = start.clone();
             let branch = self.branch_mut();
             (branch.recording.start, branch.answered) = (start, Some(events));
         }
+
         if self.run.world.events() == self.events_known() {
             let now = self.run.stamp();
             while self.branch().pending(&self.run).is_some_and(|it| it.when <= now) && self.next_until(now) {}
@@ -63,7 +67,7 @@ impl Timeline {
     /// Whether the guests of this run, if it has any, allow an action.
     ///
     /// # Errors
-    /// Why they don't.
+    /// If the guests are not running, or the action needs our own Raft.
     pub fn check_guests(&self, action: &Action) -> Result<(), Refusal> {
         let world = &self.run.world;
         match world.check_own_code() {
@@ -75,12 +79,14 @@ impl Timeline {
 }
 
 impl Timeline {
-    /// Whether an action can't be done before the guests have answered: it asks one, or comes after one that does.
+    /// Whether an action must wait for the guests' answers: it steps a guest, or an earlier action is already
+    /// waiting.
     pub(super) fn must_defer(&self, action: &Action) -> bool {
         let seats = self.run.world.guest_seats();
         if seats.is_empty() || self.has_deferred() {
             return !seats.is_empty();
         }
+
         let (mut world, probe) = (self.run.world.clone(), Arc::new(Probe::default()));
         world.seat(seats, Arc::clone(&probe) as _);
         let _ = world.act(action, &mut Anyone::of(&mut Unobserved, &mut Vec::new()));
@@ -101,7 +107,7 @@ impl Timeline {
     }
 }
 
-/// Notes whether a guest is asked.
+/// A fake guest driver that only records whether it was called.
 #[derive(Debug, Default)]
 struct Probe(AtomicBool);
 
@@ -112,7 +118,8 @@ impl Guests for Probe {
     }
 }
 
-/// Guests know only Figure 2, can't be told what to send, and have disks that never fail.
+/// Whether guests cannot support the action. They implement only Figure 2, choose their own messages, and
+/// have disks that never fail.
 fn needs_own_code(world: &World, action: &Action) -> bool {
     match action {
         Action::SetOptions { options } => {

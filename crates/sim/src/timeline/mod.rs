@@ -1,4 +1,5 @@
-//! A run as data: [`Run`] owns a world and its checker, keeps the trace and the recording.
+//! Recording, replaying and branching runs. A [`Run`] is a world with its checker, its recent events (the
+//! trace) and its recording; a [`Timeline`] adds seeking and branches.
 //!
 //! **A run is a replay of its recording, and of nothing else.** The trace is a cache of what the replay
 //! would show.
@@ -58,33 +59,34 @@ use std::sync::Arc;
 
 /// How many events the trace keeps. Older ones are forgotten; a replay brings them back.
 pub const TRACE_MAX: usize = 20_000;
-/// The most events that a recording may bring about when it is loaded.
+/// The most events that the replay of a recording may produce.
 pub const EVENTS_MAX: u64 = 5_000_000;
 
-/// A run: a world, what watches over it, and what it takes to do it again.
+/// A simulation that checks Raft's properties and records its actions for replay.
 #[derive(Clone, Debug)]
 pub struct Run {
     world: World,
     eyes: Eyes,
     recording: Recording,
-    /// Room for decisions, so that a step need not allocate. Empty between steps.
+    /// A reusable buffer for a step's rule checks. Empty between steps.
     guards: Vec<Guard>,
 }
 
-/// Whoever lets a run happen: the run itself, or a timeline that keeps what would be lost.
+/// Advances a run. Implemented by [`Run`] itself, and by [`Timeline`], which also keeps checkpoints and
+/// branches.
 pub trait Actor {
-    /// The run at the moment.
+    /// The run at the current moment.
     fn run(&self) -> &Run;
-    /// When something happens next, in microseconds.
+    /// Returns the time of the next event, in microseconds.
     fn next_us(&mut self) -> Option<u64>;
-    /// Lets the next thing happen, whenever that is. Whether there was anything.
+    /// Processes the next event. Returns false if there is none.
     fn step(&mut self) -> bool;
-    /// Lets everything happen that happens until then. In manual mode time stands still.
+    /// Processes all events up to `until_us`. In manual mode the clock does not move.
     fn run_until(&mut self, until_us: u64);
-    /// Does something to the world, now, and writes it down.
+    /// Applies an action now, and records it.
     ///
     /// # Errors
-    /// Why it did nothing.
+    /// The reason why the action was refused.
     fn act(&mut self, action: Action) -> Result<EventId, Refusal>;
 }
 
@@ -110,7 +112,7 @@ impl Actor for Run {
     }
 }
 
-/// What looks on: the checker, the trace and the digest.
+/// Feeds a run's events to its checker, trace and digest.
 #[derive(Clone, Debug)]
 struct Eyes {
     checker: Checker,
@@ -121,18 +123,20 @@ struct Eyes {
     decided: Decided,
 }
 
-/// Recent lists of decisions, most recently used first. Followers mostly decide the same as each other, and the
-/// same as the last time, so their events share one list.
+/// Recent lists of rule checks, most recently used first. Followers mostly repeat the same checks, so their
+/// events can share one list.
 #[derive(Clone, Debug, Default)]
 struct Decided([Guards; 8]);
 
 impl Decided {
+    /// Returns a shared copy of `guards`, and moves it to the front of the cache.
     fn share(&mut self, guards: &[Guard]) -> Guards {
         let oldest = self.0.len() - 1;
         let place = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
             self.0[oldest] = guards.into();
             oldest
         });
+
         (0..place).rev().for_each(|at| self.0.swap(at, at + 1));
         self.0[0].clone()
     }
@@ -147,18 +151,21 @@ impl Audience for Eyes {
         self.checker.look(world, step);
         let Some(new) = &mut event else { return };
         digest_event(&mut self.digest, new);
+
         let oldest = if self.events.len() >= self.keep { self.events.pop_front() } else { None };
         if self.keep == 0 {
             return;
         }
+
         if !guards.is_empty() {
             new.guards = self.decided.share(guards);
         }
+
         if let Some(mut place) = oldest
             && let Some(old) = Arc::get_mut(&mut place)
         {
-            // The oldest event's memory serves the newest, unless somebody holds on to it: a long trace
-            // is more than a processor's caches take, so memory is what it costs.
+            // Reuse the evicted event's allocation, unless it is still shared. A long trace exceeds the CPU's
+            // caches, so memory access dominates its cost.
             if let Some(event) = event {
                 *old = event;
             }
@@ -170,21 +177,22 @@ impl Audience for Eyes {
 }
 
 impl Run {
-    /// A run that begins with servers that have never run.
+    /// Creates a run of a new cluster.
     ///
     /// # Errors
-    /// When the setup makes no run; the sentence says why.
+    /// If the setup is invalid.
     pub fn new(setup: &Setup) -> Result<Run, RecordingError> {
         Run::from_start(setup, Start::Empty)
     }
 
-    /// A run that begins so.
+    /// Creates a run that begins in the state `start`.
     ///
     /// # Errors
-    /// When the setup or the starting state makes no run.
+    /// If the setup or the starting state is invalid.
     pub fn from_start(setup: &Setup, start: Start) -> Result<Run, RecordingError> {
         let world = start.world(setup)?;
         let setup = world.setup().clone();
+
         let eyes = Eyes {
             checker: Checker::new(&world),
             events: VecDeque::new(),
@@ -195,39 +203,42 @@ impl Run {
         Ok(Run { world, eyes, recording: Recording::new(setup, start), guards: Vec::new() })
     }
 
-    /// Does a whole recording again.
+    /// Replays a recording to its end.
     ///
     /// # Errors
-    /// When the recording makes no run.
+    /// If the recording is invalid.
     pub fn replay(recording: &Recording) -> Result<Run, RecordingError> {
         recording.check()?;
         let mut run = Run::from_start(&recording.setup, recording.start.clone())?;
+
         for stamped in &recording.actions {
             run.go_to(stamped.when)?;
-            // What did nothing then does nothing now; the event says so.
+            // Recordings include refused actions, so a refusal is not an error here.
             let _ = run.act(stamped.action.clone());
         }
+
         run.go_to(recording.end)?;
         Ok(run)
     }
 
-    /// Goes on to a moment, where it is not past.
+    /// Advances to `moment`, unless it has already passed.
     fn go_to(&mut self, moment: Stamp) -> Result<(), RecordingError> {
         while self.step_before(moment).is_some() {
             if self.world.events() > EVENTS_MAX {
                 return Err(RecordingError::TooManyEvents(EVENTS_MAX));
             }
         }
+
         self.world.pass_to(moment.at_us);
         Ok(())
     }
 
-    /// Lets the next thing happen, if it happens before that moment.
+    /// Processes the next event, if it comes before the given moment.
     fn step_before(&mut self, Stamp { at_us, k }: Stamp) -> Option<EventId> {
         self.world.step_before(at_us, k, &mut Anyone::of(&mut self.eyes, &mut self.guards))
     }
 
-    /// Whether anything happens by itself before that moment.
+    /// Whether an event is due before `moment`.
     fn happens_before(&mut self, moment: Stamp) -> bool {
         play::happens_before(&mut self.world, moment)
     }
@@ -246,25 +257,25 @@ impl Run {
         &self.world
     }
 
-    /// What watches over it.
+    /// The checker of Raft's properties.
     #[must_use]
     pub fn checker(&self) -> &Checker {
         &self.eyes.checker
     }
 
-    /// The promises that were broken.
+    /// The property violations found so far.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         self.eyes.checker.violations()
     }
 
-    /// The events that are kept, oldest first.
+    /// The recent events in the trace, oldest first.
     #[must_use]
     pub fn events(&self) -> &VecDeque<Arc<Event>> {
         &self.eyes.events
     }
 
-    /// An event, if it is kept.
+    /// Returns an event, if it is still in the trace.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Arc<Event>> {
         let first = self.eyes.events.front()?.id;
@@ -277,44 +288,44 @@ impl Run {
         self.eyes.digest
     }
 
-    /// The moment: what an action is stamped with that is done now.
+    /// Returns the current moment, which is the timestamp of an action applied now.
     #[must_use]
     pub fn stamp(&self) -> Stamp {
         moment(&self.world)
     }
 
-    /// What it takes to do it all again, up to this moment.
+    /// Returns a recording that replays the run up to the current moment.
     #[must_use]
     pub fn recording(&self) -> Recording {
         Recording { end: self.stamp(), ..self.recording.clone() }
     }
 
-    /// What was done in it so far.
+    /// The actions applied so far.
     #[must_use]
     pub fn actions(&self) -> &[Stamped] {
         &self.recording.actions
     }
 
-    /// When something happens next by itself, in microseconds.
+    /// Returns the time of the next event, in microseconds.
     #[must_use]
     pub fn next_us(&mut self) -> Option<u64> {
         self.world.next_us()
     }
 
-    /// Lets the next thing happen, whenever that is.
+    /// Advances to the next event and processes it. Returns `None` if no event is pending.
     pub fn step(&mut self) -> Option<EventId> {
         self.world.step(&mut Anyone::of(&mut self.eyes, &mut self.guards))
     }
 
-    /// Lets everything happen that happens until then. In manual mode time stands still.
+    /// Processes all events up to `until_us`. In manual mode the clock does not move.
     pub fn run_until(&mut self, until_us: u64) {
         self.world.run_until(until_us, &mut Anyone::of(&mut self.eyes, &mut self.guards));
     }
 
-    /// Does something to the world, now, and writes it down.
+    /// Applies an action now, and records it.
     ///
     /// # Errors
-    /// Why it did nothing. That it was tried is written down as well.
+    /// The reason why the action was refused. The attempt is recorded all the same.
     pub fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
         let when = self.stamp();
         let result = self.world.act(&action, &mut Anyone::of(&mut self.eyes, &mut self.guards));
@@ -322,26 +333,28 @@ impl Run {
         result
     }
 
-    /// The run at a checkpoint of this recording.
+    /// Restores a run from a checkpoint of `recording`.
     fn taken_up(checkpoint: &Checkpoint, recording: &Recording) -> Run {
         let Checkpoint { mut world, checker, digest, actions } = checkpoint.clone();
-        // The guests may have answered more since.
+
+        // The recording may hold guests' steps that arrived after the checkpoint was taken.
         if let Some(answers) = answers::of(&recording.start) {
             world.seat(world.guest_seats(), Arc::new(answers));
         }
+
         let done = recording.actions.iter().take(actions).cloned().collect();
         let decided = Decided::default();
         let eyes = Eyes { checker, events: VecDeque::new(), digest, keep: TRACE_MAX, decided };
         let (start, setup) = (recording.start.clone(), recording.setup.clone());
-        // Whoever made the recording: what runs here runs by this meaning.
+        // The restored run has the current semantics, whichever version made the recording.
         let recording = Recording { actions: done, end: recording.end, ..Recording::new(setup, start) };
         Run { world, eyes, recording, guards: Vec::new() }
     }
 
-    /// The run as it was at that moment, to go on from there differently.
+    /// Returns a copy of the run as it was at `moment`, or at the current moment if that is earlier.
     ///
     /// # Errors
-    /// When the moment lies beyond this run.
+    /// If the replay fails, as in [`Run::replay`].
     pub fn branch_at(&self, moment: Stamp) -> Result<Run, RecordingError> {
         let mut recording = self.recording();
         recording.actions.retain(|stamped| stamped.when <= moment);

@@ -1,31 +1,31 @@
-//! A recording done again for somebody who looks on, without the trace and the digest of a [`Run`](super::Run).
+//! Replays a recording for an observer, without the cost of the trace and digest of a [`Run`](super::Run).
 
 use super::{EVENTS_MAX, Recording, RecordingError, Stamp, Start};
 use crate::raft::Guard;
 use crate::sim::{Anyone, Audience, Setup, World, notation};
 
-/// How far a recording was done.
+/// The result of replaying a recording for an observer.
 #[derive(Debug)]
 pub struct Played<W> {
     /// The world at the end.
     pub world: World,
-    /// Who looked on.
+    /// The observer.
     pub watch: W,
-    /// When its actions were done, as far as they were: a recording may give a later place within an
-    /// instant than there is.
+    /// The actual timestamps of the replayed actions. A recorded `k` may exceed the number of events at its
+    /// time.
     pub moments: Vec<Stamp>,
 }
 
-/// One who looks on while a recording is done again.
+/// An event sink that can stop a replay early.
 pub trait Viewer: Audience {
-    /// Whether it need not be done any further. Asked after every event and every action.
+    /// Whether to stop the replay. Called after every event and every action.
     fn has_seen_enough(&mut self) -> bool;
 }
 
-/// Does a recording again, up to its end, or until who looks on has seen enough.
+/// Replays a recording to its end, or until the observer stops it.
 ///
 /// # Errors
-/// When the recording makes no run.
+/// If the recording is invalid.
 pub fn play<W: Viewer>(
     recording: &Recording,
     watch: impl FnOnce(&World) -> W,
@@ -37,7 +37,7 @@ pub fn play<W: Viewer>(
     Ok(Played { world, watch, moments })
 }
 
-/// Does it, and says when its actions were done.
+/// Runs the replay, and returns the actual timestamps of its actions.
 fn play_to(
     recording: &Recording,
     world: &mut World,
@@ -49,10 +49,12 @@ fn play_to(
         if watch.has_seen_enough() {
             return Ok(moments);
         }
+
         moments.push(moment(world));
-        // What did nothing then does nothing now; the event says so.
+        // Recordings include refused actions, so a refusal is not an error here.
         let _ = world.act(&stamped.action, &mut Anyone::of(watch, &mut guards));
     }
+
     go_to(recording.end, world, watch, &mut guards)?;
     Ok(moments)
 }
@@ -75,13 +77,13 @@ fn go_to(
     Ok(())
 }
 
-/// The moment.
+/// Returns the world's current moment as a timestamp.
 #[must_use]
 pub fn moment(world: &World) -> Stamp {
     Stamp { at_us: world.now_us(), k: world.at_instant() }
 }
 
-/// Whether anything happens by itself before that moment.
+/// Whether an event is due before the given moment.
 pub(super) fn happens_before(world: &mut World, Stamp { at_us, k }: Stamp) -> bool {
     let Some(next_us) = world.next_us() else { return false };
     let here = if next_us > world.now_us() { 0 } else { world.at_instant() };
@@ -89,10 +91,10 @@ pub(super) fn happens_before(world: &mut World, Stamp { at_us, k }: Stamp) -> bo
 }
 
 impl Start {
-    /// The world that begins so.
+    /// Builds the initial world of a run.
     ///
     /// # Errors
-    /// When the setup or the starting state makes no run.
+    /// If the setup or the starting state is invalid.
     pub fn world(&self, setup: &Setup) -> Result<World, RecordingError> {
         setup.check().map_err(RecordingError::Setup)?;
         match self {

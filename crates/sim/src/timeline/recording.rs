@@ -1,4 +1,4 @@
-//! A run as data. A recording is all that a run depends on; everything else is a replay of it.
+//! Recordings: the setup, start state and timed actions that fully determine a run.
 
 use super::lists::{Listed, bounded};
 use crate::i18n::{Said, say};
@@ -9,58 +9,59 @@ use crate::spelling::Unread;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The format of recordings that this version writes. It reads this one and all before it.
+/// The format version of new recordings. Earlier formats can be read too.
 pub const FORMAT: u32 = 1;
 /// The format of a recording that holds the answers of guests. Earlier releases refuse it.
 const FORMAT_WITH_GUESTS: u32 = 2;
-/// What a recording means: it grows when the same recording would run differently. A recording of an earlier
-/// meaning runs by this one (there is one core), and [`super::Standing`] says whether it runs as it did.
+/// The version of the simulator's behaviour. It increases whenever the same recording would replay
+/// differently. Older recordings run with the current behaviour, and [`super::Standing`] says whether they
+/// diverge.
 pub const SEMANTICS: u32 = 2;
 /// The most actions in a recording.
 pub const ACTIONS_MAX: usize = 100_000;
-/// The longest recording, as text.
+/// The most bytes in a recording's text.
 pub const TEXT_MAX: usize = 32 << 20;
 /// The longest run, in microseconds: two hours.
 pub const RUN_US_MAX: u64 = 7_200_000_000;
 
-/// A run as data.
+/// Everything needed to replay a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Recording {
     /// The format, [`FORMAT`].
     pub format: u32,
-    /// The meaning, [`SEMANTICS`].
+    /// The version of the simulator's behaviour, [`SEMANTICS`].
     pub semantics: u32,
-    /// What was there at the start.
+    /// The servers' initial state.
     #[serde(default)]
     pub start: Start,
-    /// What the run was set up with.
+    /// The cluster's size, seed, options and rules.
     pub setup: Setup,
-    /// What was done, in order.
+    /// The actions, in order.
     #[serde(deserialize_with = "bounded")]
     pub actions: Vec<Stamped>,
     /// Where the run ends.
     pub end: Stamp,
 }
 
-/// What was there at the start.
+/// The state in which a run's servers begin.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Start {
-    /// Servers that had never run.
+    /// A new cluster.
     #[default]
     Empty,
     /// This state, in shorthand ([`crate::sim::notation`]).
     State(String),
 }
 
-/// A moment in a run: a time, and how many things have happened at that time (actions not counted).
+/// A moment in a run: a virtual time, and a position among the events at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Stamp {
     /// The time, in microseconds from the start.
     pub at_us: u64,
-    /// After how many events of that time.
+    /// How many events at that time have already happened, not counting actions.
     #[serde(default)]
     pub k: u32,
 }
@@ -69,41 +70,41 @@ pub struct Stamp {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Stamped {
-    /// When.
+    /// When the action is applied.
     pub when: Stamp,
-    /// What.
+    /// The recorded action.
     pub action: Action,
 }
 
 /// Why a recording can't be used. Its text says what was wrong and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecordingError {
-    /// It is longer than [`TEXT_MAX`] bytes.
+    /// The text is longer than [`TEXT_MAX`] bytes.
     TooLong(usize),
-    /// It is not one, or was cut off.
+    /// The text is not a recording, or is truncated.
     Unreadable(Unread),
-    /// It is of a later format.
+    /// The format is newer than this version can read.
     Newer(u32),
-    /// It is of a later meaning, see [`SEMANTICS`].
+    /// The semantics version is above [`SEMANTICS`].
     NewerMeaning(u32),
-    /// It is of format 0, which no version had.
+    /// The format is 0, which has never existed.
     NoFormat,
-    /// It is of meaning 0, which no version had.
+    /// The semantics version is 0, which has never existed.
     NoMeaning,
-    /// Its setup makes no run.
+    /// The setup is invalid.
     Setup(Said),
-    /// Its starting state makes no run.
+    /// The start state is invalid.
     Start(String),
-    /// It goes on for longer than a run can.
+    /// The run is longer than [`RUN_US_MAX`].
     RunsTooLong(u64),
-    /// Its actions are not in order; with the number of the first that is not.
+    /// The action with this number, from 1, is the first that is out of order.
     OutOfOrder(usize),
-    /// Too much would happen in it.
+    /// The replay exceeds this limit of events.
     TooManyEvents(u64),
 }
 
 impl RecordingError {
-    /// What was wrong and what to do, in whole sentences.
+    /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
     pub fn said(&self) -> Said {
         match self {
@@ -142,7 +143,7 @@ impl fmt::Display for RecordingError {
     }
 }
 
-/// A time in seconds, to the microsecond: what is a little too much must not look like what is allowed.
+/// Formats a time in seconds without rounding, so that a value just above a limit does not look equal to it.
 fn seconds(us: u64) -> Said {
     let text = format!("{}.{:06}", us / 1_000_000, us % 1_000_000);
     say!("time-s", number = text.trim_end_matches('0').trim_end_matches('.'))
@@ -151,7 +152,7 @@ fn seconds(us: u64) -> Said {
 impl std::error::Error for RecordingError {}
 
 impl Recording {
-    /// The recording of a run in which nothing was done yet.
+    /// Creates a recording without actions.
     #[must_use]
     pub fn new(setup: Setup, start: Start) -> Recording {
         let end = Stamp::default();
@@ -167,19 +168,21 @@ impl Recording {
         if text.len() > TEXT_MAX {
             return Err(RecordingError::TooLong(text.len()));
         }
+
         let unreadable = |why: serde_json::Error| RecordingError::Unreadable(Unread::from(&why));
-        // The version first: what else stands in a newer one, this version need not understand.
+        // Read the version first, since the rest of a newer recording may not parse.
         let version: Version = serde_json::from_str(text).map_err(unreadable)?;
         version.check()?;
         if version.format > FORMAT && !has_guests(text) {
             return Err(RecordingError::Newer(version.format));
         }
+
         let recording: Recording = serde_json::from_str(text).map_err(unreadable)?;
         recording.check()?;
         Ok(recording)
     }
 
-    /// The same recording with these rules on throughout; `rules` has them off.
+    /// Takes the rules that are off in `rules`, and switches them on throughout the recording.
     #[must_use]
     pub fn with_rules_on(mut self, rules: Rules) -> Recording {
         let repair = |off: &mut Rules| *off = rules.off().fold(*off, |off, rule| off.set(rule, true));
@@ -198,7 +201,7 @@ impl Recording {
         json::laid_out(&serde_json::to_string(self).expect("a recording is plain data"))
     }
 
-    /// Whether it makes a run.
+    /// Validates the versions, the setup, the order of the actions and the length.
     ///
     /// # Errors
     /// See [`RecordingError`].
@@ -208,6 +211,7 @@ impl Recording {
             return Err(RecordingError::Newer(self.format));
         }
         self.setup.check().map_err(RecordingError::Setup)?;
+
         let mut last = Stamp::default();
         for (number, stamped) in (1..).zip(&self.actions) {
             if stamped.when < last {
@@ -215,6 +219,7 @@ impl Recording {
             }
             last = stamped.when;
         }
+
         if self.end < last {
             return Err(RecordingError::OutOfOrder(self.actions.len()));
         }
@@ -225,7 +230,7 @@ impl Recording {
     }
 }
 
-/// What a recording says of its version; whatever else stands in it.
+/// The version fields of a recording, parsed without the rest.
 #[derive(Deserialize)]
 pub(super) struct Version {
     format: u32,
@@ -233,7 +238,7 @@ pub(super) struct Version {
 }
 
 impl Version {
-    /// Whether this version reads it.
+    /// Checks that the format and the semantics are supported.
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         match (self.format, self.semantics) {
             (0, _) => Err(RecordingError::NoFormat),

@@ -1,7 +1,7 @@
-//! A run that one can go back and forth in, with all its branches.
+//! [`Timeline`]: seeking back and forth in a run, and forking it.
 //!
-//! There is one [`Run`] at the moment that is looked at; everything else is brought back from checkpoints
-//! by replay. To act in the past makes a branch and leaves the old future as it was.
+//! Only the [`Run`] at the current moment is held. Other moments are restored by replay from a checkpoint. An
+//! action in the past forks a new branch, and leaves the old one unchanged.
 
 use super::branch::{Branch, BranchId, numbered};
 use super::checkpoints::{Checkpoint, Checkpoints};
@@ -17,27 +17,27 @@ use std::sync::Arc;
 /// How many events before the moment are restored after a long jump back.
 const CONTEXT: u64 = 2000;
 
-/// Where to go in a branch.
+/// A position in a branch to seek to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// Right after this many events (or after the action that brings about that one and the next).
+    /// Right after this many events. An action is never separated from the event that it triggers.
     Events(u64),
-    /// To this time, in microseconds: everything until then has happened.
+    /// This time, in microseconds, after all events up to it.
     Time(u64),
-    /// To the beginning.
+    /// The start of the run.
     Start,
-    /// To the end of the recording.
+    /// The end of the recording.
     End,
 }
 
-/// What one looks for from a moment on, or back from there.
+/// A kind of event to jump to, forwards or backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Landmark {
-    /// Anything that happens.
+    /// Any event.
     Event,
     /// A message that arrives.
     Message,
-    /// Something that somebody does.
+    /// An action of the user or a script.
     Action,
     /// An entry that is committed.
     Commit,
@@ -47,33 +47,33 @@ pub enum Landmark {
     Refusal,
     /// A log that loses entries.
     Deletion,
-    /// A promise that is broken.
+    /// A property violation.
     Violation,
 }
 
-/// A document that is looked at: its branches, and the run at a moment of one of them.
+/// An open document: its branches, and the run at the current moment of one of them.
 #[derive(Clone, Debug)]
 pub struct Timeline {
     pub(super) name: String,
     pub(super) branches: Vec<Branch>,
     pub(super) current: BranchId,
     pub(super) next_id: u32,
-    /// What can be undone in the list of branches, the last at the end.
+    /// The undo stack for renames and deletions of branches.
     pub(super) undo: Vec<Undo>,
-    /// At the moment. Its trace ends there.
+    /// The run at the current moment, where its trace ends.
     pub(super) run: Run,
-    /// The events that come after the moment, as far as they are still known: they follow on the trace.
+    /// Cached events after the current moment, which continue the run's trace.
     pub(super) later: VecDeque<Arc<Event>>,
-    /// Whether somebody answers for its guests.
+    /// Whether the guests' code is running, so that the run can be continued.
     pub(super) is_live: bool,
 }
 
-// To look.
+// Constructors and accessors.
 impl Timeline {
-    /// A run that begins with this setup and state.
+    /// Creates a timeline with one empty branch.
     ///
     /// # Errors
-    /// When the setup or the state makes no run.
+    /// If the setup or the state is invalid.
     pub fn new(setup: &Setup, start: Start) -> Result<Timeline, RecordingError> {
         let run = Run::from_start(setup, start)?;
         let branch = Branch::beginning(BranchId(0), numbered(BranchId(0)), &run, run.recording());
@@ -89,21 +89,21 @@ impl Timeline {
         })
     }
 
-    /// A recording, at its beginning: [`Timeline::seek`] does it.
+    /// Opens a recording at its start. Use [`Timeline::seek`] to replay it.
     ///
     /// # Errors
-    /// When the recording makes no run.
+    /// If the recording is invalid.
     pub fn of(recording: &Recording) -> Result<Timeline, RecordingError> {
         Timeline::open(&Document::of(recording.clone()))
     }
 
-    /// The run at the moment.
+    /// The run at the current moment.
     #[must_use]
     pub fn run(&self) -> &Run {
         &self.run
     }
 
-    /// The branch that is looked at.
+    /// The current branch.
     #[must_use]
     pub fn branch(&self) -> &Branch {
         &self.branches[self.place()]
@@ -122,25 +122,25 @@ impl Timeline {
         &mut self.branches[place]
     }
 
-    /// Where in the list the branch stands that is looked at.
+    /// Returns the index of the current branch in `branches`.
     fn place(&self) -> usize {
         let place = self.branches.iter().position(|branch| branch.id == self.current);
         place.expect("the branch that is looked at is never deleted")
     }
 
-    /// The whole recording of the branch, its future included.
+    /// The current branch's whole recording, including the actions after the current moment.
     #[must_use]
     pub fn recording(&self) -> &Recording {
         &self.branch().recording
     }
 
-    /// How many events of the branch are known.
+    /// How many events of the current branch have been played.
     #[must_use]
     pub fn events_known(&self) -> u64 {
         self.branch().events_known()
     }
 
-    /// Up to which time the branch is known, in microseconds.
+    /// The furthest time played in the current branch, in microseconds.
     #[must_use]
     pub fn known_us(&self) -> u64 {
         self.branch().known_us()
@@ -152,14 +152,13 @@ impl Timeline {
         self.branch().recording.end.at_us
     }
 
-    /// What the branch looks like, as far as it is known.
+    /// The history of terms and roles, as far as the current branch has been played.
     #[must_use]
     pub fn tape(&self) -> &Tape {
         &self.branch().tape
     }
 
-    /// Whether the moment is the end of what has ever happened in this branch: who acts here takes no
-    /// future away.
+    /// Whether the current moment is the end of the branch, so that an action extends it instead of forking.
     #[must_use]
     pub fn is_at_end(&self) -> bool {
         let branch = self.branch();
@@ -168,11 +167,12 @@ impl Timeline {
             && branch.is_known()
     }
 
-    /// The events whose numbers are from `from` on and before `to`, also those after the moment: at most
-    /// `most` of them. Those that are no longer kept are brought back by a replay.
+    /// Returns at most `most` events with numbers in `from..to`, even after the current moment. Events that
+    /// are no longer cached are replayed.
     #[must_use]
     pub fn trace(&self, from: u64, to: u64, most: usize) -> Vec<Arc<Event>> {
         let to = to.min(self.events_known()).min(from.saturating_add(most as u64));
+
         let window = || self.run.events().iter().chain(&self.later);
         let first = window().next().map_or(u64::MAX, |event| event.id.0);
         let wanted = |event: &&Arc<Event>| (from..to).contains(&event.id.0);
@@ -180,24 +180,25 @@ impl Timeline {
             let skipped = usize::try_from(from - first).unwrap_or(usize::MAX);
             return window().skip(skipped).take_while(wanted).cloned().collect();
         }
+
         let branch = self.branch();
         let mut run = self.taken_up(branch.checkpoints.before_event(from));
-        // An action may be two events, and the last step reach beyond the end.
+        // The last step may overshoot by one, since an action can be two events.
         run.keep_events(most.saturating_add(1));
         while run.world.events() < to && step(&mut run, branch, NEVER) {}
         run.events().iter().filter(wanted).cloned().collect()
     }
 
-    /// The run at a checkpoint of the branch that is looked at.
+    /// Restores a run from a checkpoint of the current branch.
     fn taken_up(&self, checkpoint: &Checkpoint) -> Run {
         Run::taken_up(checkpoint, &self.branch().recording)
     }
 }
 
-// To go somewhere.
+// Seeking.
 impl Timeline {
-    /// Goes there, by at most `budget` events (and a few more). Whether it is there; if not, asking again
-    /// goes on.
+    /// Moves towards `to`, replaying at most about `budget` events. Returns whether it arrived; if not, call
+    /// it again to continue.
     pub fn seek(&mut self, to: Target, budget: u64) -> bool {
         let to = match to {
             Target::Start => Target::Events(0),
@@ -206,13 +207,14 @@ impl Timeline {
         if self.is_canonical(to) {
             return true;
         }
+
         let left = match self.nearest(to) {
             None => self.go_on(to, budget),
             Some((checkpoint, true)) => self.go_within_window(&checkpoint, to, budget),
             Some((checkpoint, false)) => {
                 self.run = self.taken_up(&checkpoint);
                 self.later.clear();
-                // What happened long before is not asked about there: its events' memory serves the later ones.
+                // Keep the trace short during a long jump, so that events reuse the memory of earlier ones.
                 self.run.keep_events(CONTEXT as usize);
                 let left = self.go_on(to, budget);
                 self.run.keep_events(TRACE_MAX);
@@ -222,15 +224,15 @@ impl Timeline {
         left > 0
     }
 
-    /// Whether the moment is there, and no time has gone by after the last event.
+    /// Whether the run is at the target's event count, and no time has passed since the last event.
     fn is_canonical(&self, to: Target) -> bool {
         let world = &self.run.world;
         to == Target::Events(world.events())
             && (world.at_instant() > 0 || world.events() == 0 && world.now_us() == 0)
     }
 
-    /// The checkpoint from which it is nearest, and whether the trace that is kept reaches there; nothing
-    /// if it is nearest from the moment.
+    /// Returns the checkpoint to replay from, and whether the cached events cover the target. `None` if
+    /// continuing from the current moment is shorter.
     fn nearest(&self, to: Target) -> Option<(Arc<Checkpoint>, bool)> {
         let checkpoints = &self.branch().checkpoints;
         let (events, now_us) = (self.run.world.events(), self.run.world.now_us());
@@ -240,13 +242,15 @@ impl Timeline {
             Target::Start => (checkpoints.before_event(0), false),
             Target::End => (checkpoints.before_event(u64::MAX), true),
         };
+
         if ahead && checkpoint.events() <= events {
             return None;
         }
         if self.is_traced(to) {
             return Some((Arc::clone(checkpoint), true));
         }
-        // Some of what went before shall be known there.
+
+        // Start earlier, so that the trace holds some events before the target.
         let checkpoint = checkpoints.before_event(checkpoint.events().saturating_sub(CONTEXT));
         if ahead && checkpoint.events() <= events {
             return None;
@@ -254,15 +258,16 @@ impl Timeline {
         Some((Arc::clone(checkpoint), false))
     }
 
-    /// Whether the trace that is kept covers that moment.
+    /// Whether the cached events cover the target.
     fn is_traced(&self, to: Target) -> bool {
         let Some(first) = self.run.events().front().or(self.later.front()) else { return false };
         let last = self.later.back().or(self.run.events().back());
+
         match to {
             Target::Events(wanted) => {
                 first.id.0 <= wanted && last.is_some_and(|last| wanted <= last.id.0 + 1)
             }
-            // What lies exactly at the ends might be there only in part.
+            // The cache may hold only some of the events at its first and last time.
             Target::Time(at_us) => {
                 (first.at_us < at_us || first.id.0 == 0) && last.is_some_and(|last| at_us < last.at_us)
             }
@@ -271,7 +276,7 @@ impl Timeline {
         }
     }
 
-    /// Goes on from the moment, event by event. What is left of the budget.
+    /// Replays from the current moment towards `to`. Returns whether it arrived within `budget` events.
     fn go_on(&mut self, to: Target, budget: u64) -> u64 {
         let most = self.run.world.events().saturating_add(budget);
         let end = self.branch().recording.end;
@@ -281,6 +286,7 @@ impl Timeline {
             Target::Time(at_us) => (u64::MAX, end.min(Stamp { at_us, k: u32::MAX })),
             Target::End => (u64::MAX, end),
         };
+
         while self.run.world.events() < events {
             if self.run.world.events() >= most && self.is_before(to) {
                 return 0;
@@ -289,32 +295,35 @@ impl Timeline {
                 break;
             }
         }
+
         self.pass_to(to);
         (most - self.run.world.events().min(most)).max(1)
     }
 
-    /// Goes to a moment whose events are all known: the world is brought back, the trace is only shared
-    /// out anew.
+    /// Seeks to a target within the cached events: replays without a trace, and then splits the cache at the
+    /// new moment. Returns whether it arrived within `budget` events.
     fn go_within_window(&mut self, checkpoint: &Checkpoint, to: Target, budget: u64) -> u64 {
         let mut window = std::mem::take(&mut self.run.eyes.events);
         window.append(&mut self.later);
+
         self.run = self.taken_up(checkpoint);
         self.run.keep_events(0);
         let left = self.go_on(to, budget);
         self.run.keep_events(TRACE_MAX);
+
         let first = window.front().map_or(0, |event| event.id.0);
         match self.run.world.events().checked_sub(first) {
             Some(past) => {
                 self.later = window.split_off(window.len().min(past as usize));
                 self.run.eyes.events = window;
             }
-            // It was too far: the trace begins anew.
+            // The budget ran out before the first cached event, so the trace starts empty.
             None => self.later.clear(),
         }
         left
     }
 
-    /// Whether something happens in the branch before that moment.
+    /// Whether the branch has another event before the target.
     fn is_before(&mut self, to: Target) -> bool {
         let at = self.branch().recording.end;
         match to {
@@ -327,12 +336,12 @@ impl Timeline {
         }
     }
 
-    /// Whether anything happens before the end of the recording.
+    /// Whether a recorded action is left, or an event is due before `end`.
     fn is_within(&mut self, end: Stamp) -> bool {
         self.branch().pending(&self.run).is_some() || self.run.happens_before(end)
     }
 
-    /// Lets the time go by that is left to that moment.
+    /// Advances the clock from the last event to the target's time.
     fn pass_to(&mut self, to: Target) {
         let end_us = self.end_us();
         match to {
@@ -343,13 +352,14 @@ impl Timeline {
         self.note();
     }
 
-    /// Notes what the branch has not known before.
+    /// Updates the current branch's history and checkpoints from the run.
     fn note(&mut self) {
         let place = self.place();
         let branch = &mut self.branches[place];
         branch.note(&self.run);
         branch.checkpoints.offer(&self.run);
-        // A recording may end at a later place within an instant than there is.
+
+        // The recorded `end.k` may exceed the number of events at that time.
         let end = branch.recording.end;
         if branch.reached < end && self.run.world.now_us() >= end.at_us && !self.is_within(end) {
             self.branch_mut().reached = end;
@@ -357,25 +367,25 @@ impl Timeline {
     }
 }
 
-/// Lets the next thing of a branch happen, up to that moment: an action of its recording, or what happens by itself.
-/// Whether there was anything.
+/// Processes the branch's next event or recorded action, up to `until`. Returns false if there is none.
 fn step(run: &mut Run, branch: &Branch, until: Stamp) -> bool {
     let pending = branch.pending(run);
     let by_itself = pending.map_or(until, |stamped| stamped.when.min(until));
     if run.step_before(by_itself).is_some() {
         return true;
     }
+
     let Some(stamped) = pending.filter(|stamped| stamped.when <= until) else { return false };
     run.world.pass_to(stamped.when.at_us);
-    // What did nothing then does nothing now; the event says so.
+    // Recordings include refused actions, so a refusal is not an error here.
     let _ = run.act(stamped.action.clone());
     true
 }
 
-/// The end of all time.
+/// A timestamp after every event.
 const NEVER: Stamp = Stamp { at_us: u64::MAX, k: u32::MAX };
 
-// To let things happen: first those that are recorded, and after the end of the recording new ones.
+// A timeline replays its recording first, and extends it after its end.
 impl Actor for Timeline {
     fn run(&self) -> &Run {
         &self.run
@@ -391,12 +401,14 @@ impl Actor for Timeline {
 
     fn run_until(&mut self, until_us: u64) {
         while self.next_until(Stamp { at_us: until_us, k: u32::MAX }) {}
-        // An event that waits for answers is still due.
+
+        // Do not move the clock past an event that waits for a guest's answer.
         let until_us = self.due_us().map_or(until_us, |due_us| until_us.min(due_us.saturating_sub(1)));
         if !self.run.world.is_manual() {
             self.run.world.pass_to(until_us);
         }
         self.note();
+
         let (stamp, goes_on) = (self.run.stamp(), self.is_at_end());
         let branch = self.branch_mut();
         if goes_on && stamp > branch.recording.end {
@@ -411,17 +423,21 @@ impl Actor for Timeline {
         if let Action::SetOptions { options } = &action {
             options.check_new().map_err(|why| Refusal::Nonsense { why })?;
         }
+
         if !self.is_at_end() && !self.has_deferred() {
-            // What would do nothing is worth no branch.
+            // Do not fork for an action that would be refused.
             self.run.world.check(&action)?;
             self.fork();
         }
+
         if self.must_defer(&action) {
             return Ok(self.defer(action));
         }
+
         let result = self.run.act(action);
         let (stamp, done) = (self.run.stamp(), self.run.recording.actions.last().cloned());
         let events = self.run.world.events();
+
         let branch = self.branch_mut();
         branch.go_on();
         branch.answered = Some(events);
@@ -433,7 +449,7 @@ impl Actor for Timeline {
 }
 
 impl Timeline {
-    /// When the next thing is due, in microseconds.
+    /// Returns the time of the next event or recorded action, in microseconds.
     fn due_us(&mut self) -> Option<u64> {
         let pending = self.branch().pending(&self.run).map(|stamped| stamped.when);
         match pending {
@@ -442,11 +458,13 @@ impl Timeline {
         }
     }
 
-    /// Lets the next thing happen up to that moment. Whether there was anything.
+    /// Processes the next event or recorded action, up to `until`. Returns false if there is none, or if it
+    /// must wait for guests.
     pub(super) fn next_until(&mut self, until: Stamp) -> bool {
         if self.awaits_answers() {
             return false;
         }
+
         let (place, goes_on) = (self.place(), self.is_at_end());
         let branch = &mut self.branches[place];
         if !step(&mut self.run, branch, until) {
@@ -455,17 +473,19 @@ impl Timeline {
         if goes_on {
             branch.go_on();
         }
-        // What was known of the future has come about.
+
+        // Drop the cached future events that have now been replayed.
         let events = self.run.world.events();
         while self.later.front().is_some_and(|event| event.id.0 < events) {
             self.later.pop_front();
         }
+
         branch.recording.end = branch.recording.end.max(self.run.stamp());
         self.note();
         true
     }
 
-    /// Leaves the future to the branch that it belongs to, and goes on in a new one.
+    /// Forks a new branch at the current moment, and makes it current. The old branch keeps its later events.
     pub fn fork(&mut self) {
         let events = self.run.world.events();
         let id = self.new_id();
@@ -488,6 +508,7 @@ impl Timeline {
             deleted: false,
             answered: Some(events),
         };
+
         self.leave();
         self.later.clear();
         self.branches.push(child);
@@ -496,11 +517,10 @@ impl Timeline {
     }
 }
 
-// To go from landmark to landmark.
+// Jumping to the next or previous event of a kind.
 impl Timeline {
-    /// Goes to the next landmark, or back to the one before, by at most `budget` events. Beyond the end of
-    /// the recording the run goes on. Whether it found one; back at the beginning there is none, and then
-    /// it stays where it was.
+    /// Jumps to the next or previous event of a kind, searching at most `budget` events. A forward search may
+    /// extend the run. Returns whether one was found; a failed backward search does not move.
     pub fn go_to(&mut self, what: Landmark, forward: bool, budget: u64) -> bool {
         match (what, forward) {
             (Landmark::Event, true) => self.step(),
@@ -517,7 +537,7 @@ impl Timeline {
         }
     }
 
-    /// Goes to an event for which the tape has no mark.
+    /// Jumps to a matching event by scanning, for kinds that the term history does not index.
     fn go_to_event(&mut self, is_it: fn(&Event) -> bool, forward: bool, budget: u64) -> bool {
         if forward {
             self.step_until(budget, |timeline| timeline.run.events().back().is_some_and(|event| is_it(event)))
@@ -555,14 +575,14 @@ impl Timeline {
         false
     }
 
-    /// The place right before the last action that was done before the moment.
+    /// Returns the event count just before the latest action up to the current moment.
     #[must_use]
     pub fn before_last_action(&self) -> Option<u64> {
         let done = self.tape().find(Class::Action, self.run.world.events() + 1, false)?;
         Some(done.after - 1)
     }
 
-    /// Goes back by one event, or by the two that an action may be.
+    /// Steps back by one event, or by an action together with the events that it triggered.
     fn step_back(&mut self) -> bool {
         let events = self.run.world.events();
         for wanted in (events.saturating_sub(3)..events).rev() {
@@ -574,11 +594,12 @@ impl Timeline {
         false
     }
 
-    /// The place right after the last such event before the moment, or before the event there. The search goes back by about
-    /// `budget` events.
+    /// Returns the event count just after the previous matching event, not counting the latest event.
+    /// Searches back about `budget` events.
     fn event_before(&self, is_it: fn(&Event) -> bool, budget: u64) -> Option<u64> {
         let mut to = self.run.world.events().saturating_sub(1);
         let earliest = to.saturating_sub(budget);
+
         while to > earliest {
             let from = to.saturating_sub(CONTEXT);
             let trace = self.trace(from, to, CONTEXT as usize);

@@ -1,28 +1,28 @@
-//! Things that came to be so one after the other, each with its place in the run.
+//! An append-only time series whose clones share their memory.
 
 use std::sync::Arc;
 
-/// How many points one shared piece of a row holds.
+/// The number of points in a shared chunk.
 const PIECE: usize = 256;
 
-/// Something that is so since a place in a run.
+/// A value, and the position in a run from which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point<T> {
     /// After this many events: 0 is the start, `n + 1` is right after event `n`.
     pub after: u64,
     /// The time of that event, in microseconds from the start.
     pub at_us: u64,
-    /// What is so.
+    /// The value.
     pub what: T,
 }
 
-/// Points in the order in which they came to be. Full pieces are shared between clones, so that a branch
-/// costs little more than what it adds.
+/// Points in chronological order. Clones share full chunks, so a branch costs little more than the points
+/// that it adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row<T> {
-    /// Each holds exactly [`PIECE`] points.
+    /// Chunks of exactly [`PIECE`] points.
     full: Vec<Arc<Vec<Point<T>>>>,
-    /// The points after them, always fewer than [`PIECE`].
+    /// The remaining points, always fewer than [`PIECE`].
     tail: Vec<Point<T>>,
 }
 
@@ -39,13 +39,13 @@ impl<T> Row<T> {
         self.full.len() * PIECE + self.tail.len()
     }
 
-    /// Whether there are none.
+    /// Whether there are no points.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.full.is_empty() && self.tail.is_empty()
     }
 
-    /// The point of that number, from 0.
+    /// Returns the point at index `number`.
     #[must_use]
     pub fn get(&self, number: usize) -> Option<&Point<T>> {
         match self.full.get(number / PIECE) {
@@ -60,7 +60,7 @@ impl<T> Row<T> {
         self.get(self.len().checked_sub(1)?)
     }
 
-    /// The points from that number on.
+    /// Returns the points from index `number` on.
     pub fn from(&self, number: usize) -> impl Iterator<Item = &Point<T>> {
         (number..self.len()).map_while(|number| self.get(number))
     }
@@ -70,13 +70,14 @@ impl<T> Row<T> {
         self.from(0)
     }
 
-    /// How many points of the first ones are so, where all that are so come before all that are not.
+    /// Counts the leading points that satisfy the predicate, by binary search, like
+    /// [`slice::partition_point`].
     #[must_use]
     pub fn count_while(&self, is_so: impl Fn(&Point<T>) -> bool) -> usize {
         if self.tail.first().is_some_and(&is_so) {
             return self.full.len() * PIECE + self.tail.partition_point(is_so);
         }
-        // The one piece in which it changes is the last that begins so.
+        // The boundary is in the last chunk whose first point satisfies the predicate.
         let pieces = self.full.partition_point(|piece| piece.first().is_some_and(&is_so));
         let Some(last) = pieces.checked_sub(1) else { return 0 };
         last * PIECE + self.full[last].partition_point(is_so)
@@ -88,7 +89,7 @@ impl<T> Row<T> {
         self.get(self.count_while(|point| point.after <= events).checked_sub(1)?)
     }
 
-    /// Adds a point, which comes after all others or at the same place as the last.
+    /// Appends a point, which must not precede the last one.
     pub(super) fn push(&mut self, point: Point<T>) {
         debug_assert!(self.last().is_none_or(|last| last.after <= point.after));
         self.tail.push(point);
@@ -97,7 +98,7 @@ impl<T> Row<T> {
         }
     }
 
-    /// How many bytes of memory it takes, shared pieces included.
+    /// Returns the memory used, in bytes, including shared chunks.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.len() * size_of::<Point<T>>() + size_of_val(&self.full[..])
@@ -105,7 +106,7 @@ impl<T> Row<T> {
 }
 
 impl<T: Clone> Row<T> {
-    /// The row as it was after `events` events.
+    /// Returns the series as it was after `events` events.
     #[must_use]
     pub fn until(&self, events: u64) -> Row<T> {
         let len = self.count_while(|point| point.after <= events);
@@ -119,7 +120,7 @@ impl<T: Clone> Row<T> {
 mod tests {
     use super::*;
 
-    /// A row in which point `n` came to be after `n / 3 + 1` events.
+    /// Builds a series in which point `n` applies after `n / 3 + 1` events.
     fn row(len: u64) -> Row<u64> {
         let mut row = Row::default();
         for n in 0..len {

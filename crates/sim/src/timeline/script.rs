@@ -1,10 +1,10 @@
-//! A recording that is done again step by step, so that one can look on.
+//! Replays a recording one step at a time, under the caller's control.
 
 use super::{Recording, RecordingError, Run, Stamp, Stamped};
 use crate::sim::Action;
 use std::collections::VecDeque;
 
-/// What is still to be done in a recording.
+/// The part of a recording that is not replayed yet.
 #[derive(Clone, Debug)]
 pub struct Script {
     rest: VecDeque<Stamped>,
@@ -12,23 +12,23 @@ pub struct Script {
 }
 
 impl Script {
-    /// The run at a recording's beginning, and all that is to be done in it.
+    /// Returns the run at the start of a recording, and a cursor over all its actions.
     ///
     /// # Errors
-    /// When the recording makes no run.
+    /// If the recording is invalid.
     pub fn begin(recording: &Recording) -> Result<(Run, Script), RecordingError> {
         recording.check()?;
         let run = Run::from_start(&recording.setup, recording.start.clone())?;
         Ok((run, Script { rest: recording.actions.clone().into(), end: recording.end }))
     }
 
-    /// What is still to be done where only these actions are left, up to a moment.
+    /// Creates a cursor that replays `actions`, and then runs until `end`.
     #[must_use]
     pub fn rest(actions: &[Stamped], end: Stamp) -> Script {
         Script { rest: actions.to_vec().into(), end }
     }
 
-    /// When the next thing happens, by itself or by an action, in microseconds. Nothing at the end.
+    /// Returns the time of the next event or action, in microseconds. `None` at the end.
     pub fn next_us(&self, run: &mut Run) -> Option<u64> {
         let action = self.rest.front().map(|stamped| stamped.when);
         if run.happens_before(action.unwrap_or(self.end)) {
@@ -38,17 +38,18 @@ impl Script {
         }
     }
 
-    /// Lets the next thing happen: an event, or an action, of which `note` hears before. Whether there was
-    /// one; at the end the last time goes by, once.
+    /// Replays the next event or action, calling `note` before an action. If none is left, advances the clock
+    /// to the end and returns false.
     pub fn step(&mut self, run: &mut Run, note: &mut dyn FnMut(Stamp, &Action)) -> bool {
         let until = self.rest.front().map_or(self.end, |stamped| stamped.when);
         if run.happens_before(until) {
             return run.step().is_some();
         }
+
         run.world.pass_to(until.at_us);
         let Some(Stamped { action, .. }) = self.rest.pop_front() else { return false };
         note(run.stamp(), &action);
-        // What did nothing then does nothing now; the event says so.
+        // Recordings include refused actions, so a refusal is not an error here.
         let _ = run.act(action);
         true
     }

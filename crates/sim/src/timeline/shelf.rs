@@ -1,4 +1,4 @@
-//! The list of kept runs: what it says of each, and which make room for new ones.
+//! The list of saved runs: each run's metadata, and which runs to evict.
 
 use super::{DOCUMENT, Document, NAME_MAX};
 use crate::i18n::say;
@@ -6,47 +6,47 @@ use serde::{Deserialize, Serialize};
 
 /// How many unnamed runs with actions are kept: the latest ones.
 pub const UNNAMED_MAX: usize = 50;
-/// How many unnamed runs without actions are kept. Setup and seed bring the others back.
+/// How many unnamed runs without actions are kept. Their setup and seed are enough to recreate them.
 pub const UNTOUCHED_MAX: usize = 5;
-/// The most bytes for all runs together. Beyond that, the oldest unnamed runs make room.
+/// The most bytes for all runs together. Beyond that, the oldest unnamed runs are evicted.
 pub const BYTES_MAX: u64 = 64 << 20;
 
-/// Up to this number a copy is known by its name.
+/// The highest number that is recognised in a suffix such as “(copy 2)”.
 const COPIES: u32 = 99;
 
-/// What the list says of a run, kept beside it so that the list is shown without reading the runs. What an
-/// older or newer version has not written is zero.
+/// A saved run's metadata, stored separately so that the list can be shown without reading the runs. Fields
+/// that another version did not write get their default.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Record {
-    /// The version of the run, [`DOCUMENT`] when this page has stored it.
+    /// The document's version, which is [`DOCUMENT`] if this release saved it.
     pub version: u32,
-    /// What the person calls it; may be empty.
+    /// The user's name for the run, which may be empty.
     pub name: String,
-    /// Whether it stays until it is deleted: somebody named it, copied it, or brought it as a file.
+    /// Whether the run is exempt from eviction, because the user named, copied or imported it.
     pub kept: bool,
-    /// When it began, in milliseconds since 1970.
+    /// When the run was created, in milliseconds since 1970.
     pub began_ms: u64,
-    /// When it was last stored, likewise.
+    /// When the run was last saved, in milliseconds since 1970.
     pub stored_ms: u64,
     /// The seed, as text.
     pub seed: String,
-    /// How many servers it began with.
+    /// The initial number of servers.
     pub servers: u8,
     /// How many actions there are in the branch that is shown.
     pub actions: u32,
     /// How many branches there are.
     pub branches: u32,
-    /// How long that branch is, in virtual microseconds.
+    /// The current branch's length, in virtual microseconds.
     pub end_us: u64,
-    /// How many bytes its text has.
+    /// The size of the document's text.
     pub bytes: u64,
-    /// The number of the last line of its [`super::Journal`] that it contains.
+    /// The last line of the [`super::Journal`] that the saved document includes.
     pub line: u64,
 }
 
 impl Record {
-    /// Sets what follows from the run itself, and from its text.
+    /// Updates the fields that derive from the document and its text.
     pub fn describe(&mut self, document: &Document, text: &str) {
         self.version = DOCUMENT;
         self.name.clone_from(&document.name);
@@ -60,25 +60,26 @@ impl Record {
         }
     }
 
-    /// What to call it.
+    /// Returns the run's name, or a title made from its seed.
     #[must_use]
     pub fn title(&self) -> String {
         if self.name.is_empty() { say!("run-of-seed", seed = &*self.seed).into() } else { self.name.clone() }
     }
 
-    /// Whether nothing was done in it.
+    /// Whether the run has no actions and no further branches.
     #[must_use]
     pub fn is_untouched(&self) -> bool {
         self.actions == 0 && self.branches <= 1
     }
 }
 
-/// Which runs make room: of those that nobody named and that are not spared, what is more than the most,
-/// and what is too much for the room in all. The oldest come first. `runs` are names and records.
+/// Returns the ids of the oldest runs that exceed the limits on count and total size. Runs that are marked
+/// `kept` or listed in `spared` are never evicted.
 #[must_use]
 pub fn surplus(runs: &[(String, Record)], spared: &[String]) -> Vec<String> {
     let mut latest: Vec<&(String, Record)> = runs.iter().collect();
     crate::collections::sort_by_key(&mut latest, |(id, record)| (std::cmp::Reverse(record.stored_ms), id));
+
     let mut all: u64 = runs.iter().map(|(_, record)| record.bytes).sum();
     let (mut touched, mut untouched, mut stay, mut go) = (0, 0, Vec::new(), Vec::new());
     for (id, record) in latest {
@@ -97,6 +98,7 @@ pub fn surplus(runs: &[(String, Record)], spared: &[String]) -> Vec<String> {
             stay.push((id, record.bytes));
         }
     }
+
     go.reverse();
     while all > BYTES_MAX
         && let Some((id, bytes)) = stay.pop()
@@ -107,11 +109,11 @@ pub fn surplus(runs: &[(String, Record)], spared: &[String]) -> Vec<String> {
     go
 }
 
-/// What to call a copy: “A run (copy)”, “A run (copy 2)”.
+/// Returns an unused name for a copy: “A run (copy)”, “A run (copy 2)”.
 #[must_use]
 pub fn name_of_copy(title: &str, taken: &[String]) -> String {
     let named = |name: &str, number: u32| String::from(say!("run-copy", name, number));
-    // A copy of a copy is one more copy of the first.
+    // Strip an existing suffix, so that copies of copies do not pile them up.
     let base = (1..=COPIES).find_map(|number| title.strip_suffix(&named("", number))).unwrap_or(title);
     let base: String = base.chars().take(NAME_MAX - 12).collect();
     (1..).map(|number| named(&base, number)).find(|name| !taken.contains(name)).unwrap_or(base)

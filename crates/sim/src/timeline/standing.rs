@@ -1,19 +1,18 @@
-//! Whether a run that was written down runs here as it did there.
+//! Checks whether a stored run replays as it was recorded.
 //!
-//! There is one core, so a recording of an earlier meaning ([`SEMANTICS`]) runs by this one. Files and links
-//! carry digests of places along the run. Where all of them come about again, the recording is taken over: it
-//! is of this meaning from then on. Where one does not, or where there are none, it stays what it was until
-//! somebody goes on with it.
+//! Recordings with older [`SEMANTICS`] run with the current behaviour. Files and links carry digests of some
+//! positions in the run. If all of them match, the recording is upgraded to the current semantics. If one
+//! differs, or there are none, it keeps its version until the user continues the run.
 
 use super::{BranchData, DigestMark, EVENTS_MAX, RecordingError, Run, SEMANTICS, Script};
 use crate::sim::Digest;
 
-/// A place in a run.
+/// A position in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// After this many events.
+    /// The number of events so far.
     pub events: u64,
-    /// The time then, in microseconds.
+    /// The virtual time, in microseconds.
     pub at_us: u64,
 }
 
@@ -23,46 +22,46 @@ impl Place {
     }
 }
 
-/// Where a recording runs differently here from where it was made. Digests stand at some places only, so the
-/// first event that differs lies between two of them.
+/// The range in which a replay first differs from its recording. Only some positions have digests, so the
+/// exact event is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Differs {
-    /// The last place that is known to be the same.
+    /// The last position whose digest matched.
     pub same_until: Place,
-    /// The first place that is known to differ: its number of events as it was written down, and the time
-    /// here.
+    /// The first position known to differ: its recorded event count, and the time in this replay.
     pub by: Place,
 }
 
-/// Whether a run that was written down runs here as it did there.
+/// Whether a stored run replays as it was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It is this meaning's: made by it, or taken over because every digest came about again.
+    /// The run has the current semantics: it was recorded with them, or upgraded because every digest
+    /// matched.
     Own,
-    /// It is of an earlier meaning, the same so far, and not yet done to its end.
+    /// The run has older semantics. Its digests match so far, but the replay is not finished.
     Open,
-    /// It is of an earlier meaning, and has no digest to compare with.
+    /// The run has older semantics, and no digests to compare.
     Unmarked,
-    /// It runs differently.
+    /// The replay differs from the recording.
     Differs(Differs),
-    /// It could not be taken over, and somebody has gone on with it all the same, by this meaning.
+    /// The run could not be verified, but the user has continued it with the current semantics.
     GoneOn,
 }
 
-/// Compares a run, while it is done again, with the digests that were written down.
+/// Compares a replay with the stored digests as it advances.
 #[derive(Clone, Debug)]
 pub(super) struct Comparison {
     semantics: u32,
     marks: Vec<DigestMark>,
-    /// How many of them are behind.
+    /// How many digests have matched.
     passed: usize,
     standing: Standing,
-    /// The last place that was the same.
+    /// The last position whose digest matched.
     same_until: Place,
 }
 
 impl Comparison {
-    /// Of a run that nobody has written down before.
+    /// Creates a verifier for a new run, which has no stored digests.
     pub(super) fn nothing() -> Comparison {
         Comparison {
             semantics: SEMANTICS,
@@ -73,7 +72,7 @@ impl Comparison {
         }
     }
 
-    /// Of a run that is at its beginning, with what its document says.
+    /// Creates a verifier for a stored branch. `run` must be at its start.
     pub(super) fn begin(data: &BranchData, run: &Run) -> Comparison {
         let semantics = data.recording.semantics;
         let standing = if semantics < SEMANTICS { Standing::Open } else { Standing::Own };
@@ -83,7 +82,7 @@ impl Comparison {
         comparison
     }
 
-    /// By which meaning the run was written down.
+    /// The semantics version with which the run was recorded.
     pub(super) fn semantics(&self) -> u32 {
         self.semantics
     }
@@ -92,18 +91,19 @@ impl Comparison {
         self.standing
     }
 
-    /// The digests that were written down.
+    /// The stored digests.
     pub(super) fn marks(&self) -> &[DigestMark] {
         &self.marks
     }
 
-    /// The run has come to another place.
+    /// Compares `digest` with the stored one for this position, if there is one.
     pub(super) fn look(&mut self, here: Place, digest: Digest) {
         if !matches!(self.standing, Standing::Own | Standing::Open) {
             return;
         }
+
         while let Some(mark) = self.marks.get(self.passed).filter(|mark| mark.events <= here.events) {
-            // A place that is passed over is one that this run does not have.
+            // If the replay stepped over a stored position, its steps differ.
             if mark.events < here.events || mark.digest != digest {
                 self.differs_by(mark.events, here.at_us);
                 return;
@@ -113,16 +113,17 @@ impl Comparison {
         }
     }
 
-    /// The recording has come to its end there.
+    /// Settles the status when the replay ends at `here`.
     pub(super) fn end(&mut self, here: Place) {
         if !matches!(self.standing, Standing::Own | Standing::Open) {
             return;
         }
+
         match self.marks.get(self.passed).copied() {
             // The run never reaches that event.
             Some(mark) => self.differs_by(mark.events, here.at_us),
             None if self.standing == Standing::Own => {}
-            // Where nothing has happened there is nothing to compare.
+            // A run without events needs no digest.
             None if self.same_until.events > 0 || here.events == 0 => self.standing = Standing::Own,
             None => self.standing = Standing::Unmarked,
         }
@@ -133,7 +134,7 @@ impl Comparison {
         self.standing = Standing::Differs(Differs { same_until: self.same_until, by });
     }
 
-    /// Somebody goes on with the run.
+    /// Discards the stored digests, because the user continues the run.
     pub(super) fn go_on(&mut self) {
         if self.semantics < SEMANTICS && self.standing != Standing::Own {
             self.standing = Standing::GoneOn;
@@ -144,14 +145,15 @@ impl Comparison {
 }
 
 impl BranchData {
-    /// Does the run again, as far as is needed to know whether it runs here as it did where it was made.
-    /// Never [`Standing::Open`] or [`Standing::GoneOn`].
+    /// Replays the branch until it diverges or ends, and returns its status, which is never
+    /// [`Standing::Open`] or [`Standing::GoneOn`].
     ///
     /// # Errors
-    /// When the recording makes no run.
+    /// If the recording is invalid.
     pub fn standing(&self) -> Result<Standing, RecordingError> {
         let (mut run, mut script) = Script::begin(&self.recording)?;
         run.keep_events(0);
+
         let mut comparison = Comparison::begin(self, &run);
         while !matches!(comparison.standing, Standing::Differs(_)) && script.step(&mut run, &mut |_, _| {}) {
             if run.world().events() > EVENTS_MAX {
@@ -159,6 +161,7 @@ impl BranchData {
             }
             comparison.look(Place::of(&run), run.digest());
         }
+
         comparison.end(Place::of(&run));
         Ok(comparison.standing)
     }

@@ -1,4 +1,4 @@
-//! A run's state as plain data, for programs that look at it: no types of ours needed to read it.
+//! A run's current state as serialisable data, for other programs.
 
 use super::{Run, Start};
 use crate::check::Violation;
@@ -12,7 +12,7 @@ use crate::sim::{
 };
 use serde::Serialize;
 
-/// Everything that can be seen of a run at a moment. Times are in microseconds.
+/// A run's complete visible state at one moment. Times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct State {
@@ -22,40 +22,40 @@ pub struct State {
     pub events: u64,
     /// The seed.
     pub seed: Seed,
-    /// Whether time stands still.
+    /// Whether the run is in manual mode, where time is stopped.
     pub manual: bool,
-    /// The servers that lead, in their own opinion, and run.
+    /// The servers that are up and consider themselves the leader.
     pub leaders: Vec<ServerId>,
     /// The servers, S1 first.
     pub servers: Vec<ServerState>,
-    /// The messages on their way.
+    /// The messages in flight.
     pub messages: Vec<MessageState>,
     /// The clients.
     pub clients: Vec<ClientState>,
-    /// By server: who does not hear it. Only servers that someone does not hear.
+    /// For each server with cut links, the servers that it cannot reach.
     pub cuts: Map<ServerId, ServerSet>,
-    /// What the world does by itself, again and again.
+    /// The schedules that inject periodic faults.
     pub schedules: Vec<Schedule>,
-    /// What background clients ask, where it is not what the options say.
+    /// The background workload, if an action has overridden the one in the options.
     pub workload: Option<Workload>,
-    /// The promises that were broken.
+    /// The property violations found so far.
     pub violations: Vec<Violation>,
 }
 
-/// One server.
+/// A server's state, including its log and store.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ServerState {
-    /// Its name.
+    /// The server's id.
     pub id: ServerId,
-    /// Role, term, vote, indexes and the like: its fields stand beside the others.
+    /// Role, term, vote and indexes, flattened into this object in JSON.
     #[serde(flatten)]
     pub brief: Brief,
     /// The log.
     pub log: Vec<EntryState>,
-    /// Who has granted a candidate its vote.
+    /// For a candidate, the servers that have granted their votes.
     pub votes: Option<ServerSet>,
-    /// What a leader knows of the others.
+    /// For a leader, each follower's replication progress.
     pub progress: Map<ServerId, Progress>,
     /// What the state machine holds.
     pub store: Map<String, String>,
@@ -67,55 +67,55 @@ pub struct ServerState {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EntryState {
-    /// Where it stands.
+    /// The entry's log index.
     pub index: Index,
-    /// The term in which it was created.
+    /// The term in which the entry was created.
     pub term: Term,
-    /// Its command in short; nothing for a no-op.
+    /// The command or configuration as text. `None` for a no-op.
     pub command: Option<String>,
 }
 
-/// One message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MessageState {
-    /// Its name, for actions.
+    /// The name by which actions refer to the message.
     pub name: PacketName,
-    /// When it arrives.
+    /// The arrival time.
     pub arrives_us: u64,
-    /// Whether it is held.
+    /// Whether the message is held back.
     pub held: bool,
-    /// Whether, and why, it will not arrive.
+    /// The reason, if the message is already bound to be dropped.
     pub doomed: Option<DropReason>,
-    /// What it says.
+    /// The message's payload.
     pub content: Content,
 }
 
-/// One client.
+/// A client's state.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ClientState {
-    /// Its name.
+    /// The client's id.
     pub id: ClientId,
-    /// Whom it believes to lead.
+    /// The presumed leader.
     pub believes: ServerId,
-    /// The number of the request that it waits for.
+    /// The serial number of the active request.
     pub waits_for: Option<u32>,
-    /// How many requests wait behind that.
+    /// The number of requests that are not sent yet.
     pub queued: usize,
-    /// Its last requests that are over, newest at the end.
+    /// The last few finished requests, oldest first.
     pub finished: Vec<Finished>,
 }
 
 impl Run {
-    /// What there was at the beginning.
+    /// The state in which the run began.
     #[must_use]
     pub fn start(&self) -> &Start {
         &self.recording.start
     }
 
-    /// The state at the moment in shorthand, so that it can be typed: with the terms of what snapshots have
-    /// taken the place of, as far as the checker remembers them.
+    /// Returns the current state in shorthand. Entries in snapshots are spelled out, as far as the checker
+    /// remembers their terms, so that the text can be parsed again.
     #[must_use]
     pub fn shorthand(&self) -> String {
         let committed = |index| self.checker().committed_at(index).map(|(term, _)| term);
@@ -124,7 +124,7 @@ impl Run {
 }
 
 impl State {
-    /// The state of a run at its moment.
+    /// Captures the current state of a run.
     #[must_use]
     pub fn of(run: &Run) -> State {
         let world = run.world();

@@ -1,107 +1,107 @@
-//! The term tape: what a whole run looked like, small enough to keep for as long as the run.
+//! The term history: a compact summary of a whole run, with each server's roles and terms and the notable
+//! events.
 //!
-//! **The tape grows with what changes, not with what happens**: a server's lane gets a point only when its
-//! role, term or standing changes, and there is a mark for each commit, election, action, violation and
-//! snapshot; heartbeats leave no trace. A point or a mark takes 32 bytes, so that an hour of five servers
-//! that commit ten entries a second takes little over a megabyte, and branches share what went before
-//! ([`Row`]).
+//! **The history grows with changes, not with events.** A server's time series (its lane) gets a point only
+//! when its role, term or process status changes. Commits, elections, actions, violations and snapshots get a
+//! mark; heartbeats do not. A point or mark takes 32 bytes, so an hour at ten commits a second takes little
+//! over a megabyte. Branches share their common prefix ([`Row`]).
 
 use super::row::{Point, Row};
 use crate::check::{Property, Violation};
 use crate::raft::{Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
 use crate::sim::{Action, Brief, Change, ClientId, Event, Outcome, What, World};
 
-/// Whether a server runs.
+/// Whether a server is running, paused or down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Life {
-    /// It runs.
+    /// The server is running.
     Up,
-    /// It stands still.
+    /// The server is paused.
     Paused,
-    /// It has crashed.
+    /// The server has crashed.
     Down,
-    /// It has lost its disk: nobody of its name comes back.
+    /// The server has lost its disk, and never returns under this id.
     Retired,
 }
 
-/// What a server is for a while. Of a server that is down: what it would be on its restart.
+/// A server's status, role and term. For a crashed server, the role and term are those it would restart with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Standing {
-    /// Whether it runs.
+    /// Whether the server is running.
     pub life: Life,
-    /// What it is.
+    /// The server's role.
     pub role: RoleName,
     /// currentTerm.
     pub term: Term,
 }
 
-/// What is marked.
+/// A notable event in the term history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// A server was elected.
     Leader {
-        /// Who.
+        /// The new leader.
         server: ServerId,
-        /// In which term.
+        /// The term that it won.
         term: Term,
     },
-    /// An index was committed that nobody had committed before, with all before it.
+    /// The cluster's highest commitIndex advanced.
     Commit {
-        /// Who was the first.
+        /// The first server to commit the index.
         server: ServerId,
-        /// Up to where.
+        /// The new commitIndex.
         index: Index,
     },
-    /// Somebody acted: the n-th of these marks is the n-th action of the recording.
+    /// An action. The n-th such mark is the n-th action of the recording.
     Action {
-        /// On which server, if on one.
+        /// The server concerned, if any.
         server: Option<ServerId>,
-        /// Whether nothing came of it.
+        /// Whether the action was refused.
         refused: bool,
     },
-    /// A promise was broken: the n-th of these marks is the n-th violation of the run.
+    /// A property violation. The n-th such mark is the n-th violation of the run.
     Violation {
-        /// Which.
+        /// The violated property.
         property: Property,
-        /// The server of smallest number that makes it so.
+        /// The lowest id among the servers involved.
         server: Option<ServerId>,
     },
-    /// A server put a snapshot in the place of entries.
+    /// A server replaced log entries with a snapshot.
     Snapshot {
-        /// Who.
+        /// The server that compacted its log.
         server: ServerId,
-        /// Up to where.
+        /// The last index that the snapshot covers.
         index: Index,
     },
     /// A server's log lost entries.
     Deleted {
-        /// Whose log.
+        /// The server whose log was truncated.
         server: ServerId,
-        /// The first of them: all after it went as well.
+        /// The first deleted index. All later entries were deleted too.
         from: Index,
     },
-    /// A client no longer waits for a request, and was not told that it was done.
+    /// A client's request ended without success.
     Unserved {
-        /// Whose.
+        /// The requesting client.
         client: ClientId,
-        /// Its number for the request.
+        /// The request's serial number.
         serial: u32,
-        /// Whether it knows that it never will be done; else it may have been.
+        /// True if the request certainly failed, false if its outcome is unknown.
         failed: bool,
     },
-    /// A schedule brought a fault about, or ended one.
+    /// A schedule injected or ended a fault.
     Scheduled {
-        /// On which server, if on one.
+        /// The server concerned, if any.
         server: Option<ServerId>,
-        /// Whether nothing came of it.
+        /// Whether the action was refused.
         refused: bool,
     },
 }
 
-/// A mark, with its place in the run.
+/// A notable event, with its position in the run.
 pub type Mark = Point<MarkKind>;
 
-/// The sorts of marks.
+/// The variants of [`MarkKind`], without their data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Class {
     /// See [`MarkKind::Leader`].
@@ -123,7 +123,7 @@ pub enum Class {
 }
 
 impl Class {
-    /// All of them.
+    /// All classes.
     pub const ALL: [Class; 8] = [
         Class::Leader,
         Class::Commit,
@@ -137,7 +137,7 @@ impl Class {
 }
 
 impl MarkKind {
-    /// Of which sort it is.
+    /// Returns the variant without its data.
     #[must_use]
     pub fn class(self) -> Class {
         match self {
@@ -152,7 +152,7 @@ impl MarkKind {
         }
     }
 
-    /// The server that it is about, if it is about one.
+    /// Returns the server that the mark concerns, if any.
     #[must_use]
     pub fn server(self) -> Option<ServerId> {
         match self {
@@ -168,24 +168,24 @@ impl MarkKind {
     }
 }
 
-/// Who is not heard by whom: by sender ([`ServerId::slot`]), who does not hear it.
+/// The cut links: for each sender ([`ServerId::slot`]), the servers that it cannot reach.
 pub type Cuts = [ServerSet; MAX_SERVERS as usize];
 
-/// What a leader goes by, with the term in which it leads.
+/// The configuration that a leader uses, with the leader's term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InForce {
     /// The term of the leader.
     pub term: Term,
-    /// Its configuration.
+    /// The leader's configuration.
     pub configuration: Configuration,
 }
 
-/// What a whole run looked like, event by event.
+/// A summary of a whole run: roles, terms, cut links, configurations and notable events over time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tape {
     events: u64,
     is_black_box: bool,
-    /// What was committed from the start on.
+    /// The highest commitIndex at the start of the run.
     committed: Index,
     lanes: Vec<Row<Standing>>,
     cuts: Row<Cuts>,
@@ -193,48 +193,49 @@ pub struct Tape {
     marks: [Row<MarkKind>; Class::ALL.len()],
 }
 
-// To read.
+// Queries.
 impl Tape {
-    /// Whether a server that does not lead has an unknown role.
+    /// Whether the servers are [black boxes](World::is_black_box), so that only leaders have a known role.
     #[doc(hidden)]
     #[must_use]
     pub fn is_black_box(&self) -> bool {
         self.is_black_box
     }
 
-    /// How many events it has noted.
+    /// The number of events recorded.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// The lanes, S1's first: what each server was, from which event on. The lane of a server that joined
-    /// later begins there.
+    /// Each server's status, role and term over time, S1 first. The series of a server that joined later
+    /// begins at its boot.
     #[must_use]
     pub fn lanes(&self) -> &[Row<Standing>] {
         &self.lanes
     }
 
-    /// Who was cut off from whom, from which event on. Before the first point nobody was.
+    /// The cut links over time. No link is cut before the first point.
     #[must_use]
     pub fn cuts(&self) -> &Row<Cuts> {
         &self.cuts
     }
 
-    /// The configuration by which the leader of the latest term went, from which event on. It stays when
-    /// that leader is gone, until another one leads.
+    /// The configuration of the latest term's leader over time. It remains in effect until another server
+    /// leads.
     #[must_use]
     pub fn configurations(&self) -> &Row<InForce> {
         &self.configurations
     }
 
-    /// The marks of one sort.
+    /// The marks of one class.
     #[must_use]
     pub fn marks(&self, class: Class) -> &Row<MarkKind> {
         &self.marks[class as usize]
     }
 
-    /// The next mark of that sort after `events` events, or the last before.
+    /// Returns the first mark of a class after `events` events if `forward`, and otherwise the last one
+    /// before.
     #[must_use]
     pub fn find(&self, class: Class, events: u64, forward: bool) -> Option<&Mark> {
         let marks = self.marks(class);
@@ -245,7 +246,7 @@ impl Tape {
         }
     }
 
-    /// The tape as it was after `events` events.
+    /// Returns the history as it was after `events` events.
     #[must_use]
     pub fn until(&self, events: u64) -> Tape {
         let lanes = self.lanes.iter().map(|lane| lane.until(events));
@@ -253,7 +254,7 @@ impl Tape {
             is_black_box: self.is_black_box,
             events: events.min(self.events),
             committed: self.committed,
-            // Who joined later is the last: there is no gap.
+            // Servers that joined later have the highest ids, so the empty series come last.
             lanes: lanes.take_while(|lane| !lane.is_empty()).collect(),
             cuts: self.cuts.until(events),
             configurations: self.configurations.until(events),
@@ -261,7 +262,7 @@ impl Tape {
         }
     }
 
-    /// How many changes and marks it has: it looks the same as long as they are the same.
+    /// Counts all points and marks. While the count stays the same, the history has not changed.
     #[must_use]
     pub fn changes(&self) -> usize {
         let lanes = self.lanes.iter().map(Row::len).sum::<usize>();
@@ -269,7 +270,7 @@ impl Tape {
         lanes + marks + self.cuts.len() + self.configurations.len()
     }
 
-    /// How many bytes of memory it takes, what it shares with other branches included.
+    /// Returns the memory used, in bytes, including what is shared with other branches.
     #[must_use]
     pub fn bytes(&self) -> usize {
         let lanes = self.lanes.iter().map(Row::bytes).sum::<usize>();
@@ -278,9 +279,9 @@ impl Tape {
     }
 }
 
-// To write.
+// Recording.
 impl Tape {
-    /// The tape of a run that begins with this world.
+    /// Creates the history of a run that begins with this world.
     #[must_use]
     pub fn begin(world: &World) -> Tape {
         let mut tape = Tape {
@@ -292,11 +293,13 @@ impl Tape {
             configurations: Row::default(),
             marks: Default::default(),
         };
+
         for server in world.servers() {
             let mut lane = Row::default();
             lane.push(at_start(standing(&server.brief(), server.retired)));
             tape.lanes.push(lane);
         }
+
         let leads = |brief: &Brief| (brief.up && brief.role == RoleName::Leader).then_some(brief.term);
         if let Some(brief) = world.servers().iter().map(|server| server.brief()).max_by_key(leads) {
             let term = leads(&brief).unwrap_or_default();
@@ -306,12 +309,13 @@ impl Tape {
         tape
     }
 
-    /// Takes in the next event: each once, in order.
+    /// Records an event. Call this once for each event, in order.
     pub fn note(&mut self, event: &Event) {
         self.events = event.id.0 + 1;
         if let (Some(server), Some(change)) = (event.server, &event.change) {
             self.note_change(server, change, event);
         }
+
         if let What::Acted { action, refused } = &event.what {
             let server = event.server.or_else(|| target(action));
             self.mark(
@@ -322,9 +326,11 @@ impl Tape {
                 },
             );
         }
+
         if let Some(cuts) = &event.cuts {
             self.cuts.push(Point { after: self.events, at_us: event.at_us, what: **cuts });
         }
+
         if let Some(finished) = &event.finished
             && !matches!(finished.outcome, Outcome::Done(_))
         {
@@ -334,7 +340,7 @@ impl Tape {
         }
     }
 
-    /// Takes in a violation, right after the event that brought it to light.
+    /// Records a violation, right after the event that revealed it.
     pub fn note_violation(&mut self, violation: &Violation) {
         let Violation { property, servers, at_us, .. } = *violation;
         self.mark(at_us, MarkKind::Violation { property, server: servers.iter().next() });
@@ -348,7 +354,8 @@ impl Tape {
     fn note_change(&mut self, server: ServerId, change: &Change, event: &Event) {
         let Change { before, after, .. } = change;
         let at_us = event.at_us;
-        // A server that loses its disk comes back as itself, or somebody new does.
+
+        // A wiped server either restarts under its id, or is retired and replaced by a new one.
         let wiped = matches!(event.what, What::Acted { action: Action::Wipe { .. }, refused: None });
         let retired = wiped && !after.up;
         self.stand(server, standing(after, retired), at_us);
@@ -356,6 +363,7 @@ impl Tape {
             let new = Standing { life: Life::Up, role: RoleName::Follower, term: Term(0) };
             self.stand(next, new, at_us);
         }
+
         if after.role == RoleName::Leader && (before.role, before.term) != (after.role, after.term) {
             self.mark(at_us, MarkKind::Leader { server, term: after.term });
         }
@@ -368,6 +376,7 @@ impl Tape {
         if let Some(from) = deleted_from(change) {
             self.mark(at_us, MarkKind::Deleted { server, from });
         }
+
         if after.up && after.role == RoleName::Leader {
             self.go_by(InForce { term: after.term, configuration: after.configuration }, at_us);
         }
@@ -401,8 +410,8 @@ impl Tape {
     }
 }
 
-/// The first of the entries that a log lost: what was written over, or cut off. A crash may bring an older entry back, if its
-/// successor was not on disk: that is no deletion.
+/// Returns the first index that was overwritten or truncated. It is no deletion if a crash brings back an
+/// older entry whose replacement was not durable.
 fn deleted_from(Change { before, after, log_from }: &Change) -> Option<Index> {
     let over = |from: &Index| after.up && *from <= before.last_index && *from > after.first_index.prev();
     let written = log_from.filter(over);
@@ -424,7 +433,7 @@ fn standing(brief: &Brief, retired: bool) -> Standing {
     Standing { life, role: brief.role, term: brief.term }
 }
 
-/// The server that an action is about, where it changes none by itself.
+/// Returns the server that an action concerns, for events that name none.
 fn target(action: &Action) -> Option<ServerId> {
     match action {
         Action::Crash { server }

@@ -1,4 +1,4 @@
-//! Telling a run to whatever listens: a replay of its recording, event by event.
+//! Replays a recording, and streams its events to a listener such as an exporter.
 
 use crate::check::Checker;
 use crate::raft::Guard;
@@ -8,46 +8,46 @@ use std::collections::VecDeque;
 use std::io;
 use std::sync::Arc;
 
-/// An event that has just happened, and what is around it.
+/// An event that has just been replayed, with its context.
 #[derive(Clone, Copy, Debug)]
 pub struct Moment<'a> {
-    /// The world right after it.
+    /// The world right after the event.
     pub world: &'a World,
     /// The event.
     pub event: &'a Event,
-    /// What watches over the run.
+    /// The checker of Raft's properties.
     pub checker: &'a Checker,
-    /// The last events, this one included, oldest first: as many as the listener wants to be remembered.
+    /// Up to [`Listener::remembers`] recent events, oldest first and including this one.
     pub trace: &'a VecDeque<Arc<Event>>,
 }
 
-/// Hears a run, event by event.
+/// Receives the events of a replay.
 pub trait Listener {
-    /// How many of the last events it wants to look back on.
+    /// How many recent events the listener needs as context.
     fn remembers(&self) -> usize;
 
-    /// The world before the first event.
+    /// Called before the first event.
     ///
     /// # Errors
-    /// When it can't listen any longer; nothing more is told then.
+    /// An error stops the replay.
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()>;
 
-    /// Something has happened.
+    /// Called after each event.
     ///
     /// # Errors
-    /// When it can't listen any longer; nothing more is told then.
+    /// An error stops the replay.
     fn hear(&mut self, moment: Moment) -> io::Result<()>;
 
-    /// That was all.
+    /// Called after the last event.
     ///
     /// # Errors
-    /// When it could not listen to the end.
+    /// If the listener cannot finish its output.
     fn end(&mut self, _: &World) -> io::Result<()> {
         Ok(())
     }
 }
 
-/// Several listen in one replay.
+/// Passes one replay to two listeners.
 impl<A: Listener, B: Listener> Listener for (A, B) {
     fn remembers(&self) -> usize {
         self.0.remembers().max(self.1.remembers())
@@ -107,12 +107,12 @@ impl<L: Listener> Listener for Option<L> {
     }
 }
 
-/// Why a run was not told to its end.
+/// Why a replay stopped before its end.
 #[derive(Debug)]
 pub enum TellError {
-    /// The recording makes no run.
+    /// The recording is invalid.
     Recording(RecordingError),
-    /// The listener could not go on.
+    /// The listener returned an error.
     Listener(io::Error),
 }
 
@@ -122,21 +122,21 @@ impl From<RecordingError> for TellError {
     }
 }
 
-/// What a replay came to.
+/// The final state of a replay.
 #[derive(Clone, Debug)]
 pub struct Told {
     /// The world at the end.
     pub world: World,
-    /// What watched over it.
+    /// The checker, with any violations that it found.
     pub checker: Checker,
     /// The digest of everything that happened.
     pub digest: Digest,
 }
 
-/// Does a recording again and tells it.
+/// Replays a recording, and passes each event to `listener`.
 ///
 /// # Errors
-/// When the recording makes no run, or the listener can't go on.
+/// If the recording is invalid, or the listener fails.
 pub fn tell(recording: &Recording, listener: &mut dyn Listener) -> Result<Told, TellError> {
     let played = play(recording, |world| Teller {
         went: listener.begin(recording, world),
@@ -145,19 +145,20 @@ pub fn tell(recording: &Recording, listener: &mut dyn Listener) -> Result<Told, 
         digest: Digest::default(),
         trace: VecDeque::new(),
     });
+
     let Played { world, watch, .. } = played?;
     let Teller { listener, checker, digest, went, .. } = watch;
     went.and_then(|()| listener.end(&world)).map_err(TellError::Listener)?;
     Ok(Told { world, checker, digest })
 }
 
-/// The watcher that does the telling.
+/// Checks and hashes each event, and forwards it to a listener.
 struct Teller<'a> {
     listener: &'a mut dyn Listener,
     checker: Checker,
     digest: Digest,
     trace: VecDeque<Arc<Event>>,
-    /// How it went so far.
+    /// The listener's first error, if any.
     went: io::Result<()>,
 }
 
@@ -173,9 +174,11 @@ impl Audience for Teller<'_> {
         if let Some(event) = Arc::get_mut(&mut event) {
             event.guards = guards[..].into();
         }
+
         if self.went.is_err() {
             return;
         }
+
         let remembers = self.listener.remembers();
         if remembers > 0 {
             if self.trace.len() == remembers {
@@ -183,6 +186,7 @@ impl Audience for Teller<'_> {
             }
             self.trace.push_back(Arc::clone(&event));
         }
+
         let moment = Moment { world, event: &event, checker: &self.checker, trace: &self.trace };
         self.went = self.listener.hear(moment);
     }

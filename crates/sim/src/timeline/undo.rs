@@ -1,8 +1,8 @@
-//! What can be undone in the list of a timeline's branches.
+//! The entries of the undo stack for a timeline's branches.
 
 use super::branch::BranchId;
 
-/// A change of the list, with what it takes to undo it.
+/// A deletion or rename of a branch. A rename holds the old name, and whether the user had chosen it.
 #[derive(Clone, Debug)]
 pub(super) enum Undo {
     Deleted(BranchId),

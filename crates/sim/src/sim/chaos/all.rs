@@ -1,5 +1,5 @@
-//! Plans over all of Raft: what the dissertation adds, and faults that a single disk, a schedule or a way with
-//! a name brings about.
+//! Random fault plans that also cover the dissertation's extensions, disk faults, fault schedules and link
+//! presets.
 
 use super::{Dice, plan, range};
 use crate::kv::Op;
@@ -14,10 +14,10 @@ use crate::sim::workload::{BACKGROUND_MAX, Workload};
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
-/// [`plan`] with everything that the dissertation adds: its options drawn at random, and changes of the
-/// configuration, transfers, snapshots, reads of every kind, torn writes, wiped disks, disks that are slow or
-/// stall, links that fail in a way that has a name, schedules, load and clocks that drift among the actions.
-/// Clocks drift by no more than leases allow for, so every promise must hold.
+/// Like [`plan`], but also samples the options of the dissertation's extensions, and adds membership changes,
+/// transfers, snapshots, all read modes, disk faults, link presets, schedules, workloads and clock drift.
+///
+/// Drift stays within what leases tolerate, so every property must hold.
 ///
 /// # Panics
 /// When there are more than [`MAX_SERVERS`].
@@ -26,6 +26,7 @@ pub fn plan_of_all(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, 
     let (mut setup, mut actions) = plan(seed, servers, until_us);
     let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(seed.0 ^ 0x5eed_0fa1));
     setup.options = all_options(&setup.options, dice);
+
     let mut more = Vec::new();
     for (at_us, action) in &mut actions {
         match action {
@@ -34,7 +35,7 @@ pub fn plan_of_all(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, 
                 let drawn = Options { sessions, session_life, ..all_options(options, dice) };
                 **options = if dice.one_in(2) { drawn } else { setup.options.timed_as(options) };
             }
-            // A crash in the middle of a write, if there is one; else it crashes as planned.
+            // Tear the write in progress, if there is one. Otherwise the planned crash happens.
             Action::Crash { server } if dice.one_in(4) => {
                 more.push((*at_us, Action::Tear { server: *server }))
             }
@@ -43,6 +44,7 @@ pub fn plan_of_all(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, 
             _ => {}
         }
     }
+
     let hurry_ms = dice.pick(&[200, 1000, 4000]);
     let kinds = dice.some(0..20);
     let mut booted = setup.servers;
@@ -54,7 +56,8 @@ pub fn plan_of_all(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, 
         }
         more.push((now_us, administration(&kinds, &mut booted, &setup, dice)));
     }
-    // What stands at the same moment stays in order, and a torn write comes before the crash.
+
+    // The sort is stable, so a torn write stays before the crash at the same time.
     more.extend(actions);
     let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(seed.0 ^ 0x0d15_c0fa));
     more.extend(more_trouble(&setup, until_us, dice));
@@ -66,7 +69,8 @@ pub fn plan_of_all(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, 
 const DRIFT_PPM: i32 = 100_000;
 
 fn all_options(base: &Options, dice: &mut Dice) -> Options {
-    // What keeps servers from elections comes together, or hardly at all: else there is always something of it.
+    // The options that suppress elections share one probability. If they were independent, nearly every run
+    // would have one.
     let rare = dice.pick(&[1, 2, 4, 16]);
     Options {
         window: dice.pick(&[0, 1, 4, 64]),
@@ -89,7 +93,7 @@ fn all_options(base: &Options, dice: &mut Dice) -> Options {
 
 fn read_mode(op: &mut Op, dice: &mut Dice) -> Option<ReadMode> {
     match op {
-        // The background client's keys are its own, so that one can tell whether a read of them is stale.
+        // Reads use keys that only the background client writes, so that stale reads can be detected.
         Op::Get { .. } => Some(dice.pick(&[
             ReadMode::Log,
             ReadMode::ReadIndex,
@@ -104,7 +108,7 @@ fn read_mode(op: &mut Op, dice: &mut Dice) -> Option<ReadMode> {
     }
 }
 
-/// The same with keys of its own.
+/// Prefixes the key of a write with `c1.`, to keep it apart from the background client's keys.
 fn of_c1(op: &Op) -> Op {
     let own = |key: String| format!("c1.{key}");
     match op.clone() {
@@ -116,7 +120,7 @@ fn of_c1(op: &Op) -> Op {
     }
 }
 
-/// Something that an administrator does, or a fault of a single server.
+/// Samples an administrator's request, or a fault of a single server.
 fn administration(kinds: &[u64], booted: &mut u8, setup: &Setup, dice: &mut Dice) -> Action {
     let any = |dice: &mut Dice| dice.server(*booted);
     let change = |change| Action::Change { change, at: None };
@@ -151,8 +155,7 @@ fn administration(kinds: &[u64], booted: &mut u8, setup: &Setup, dice: &mut Dice
     }
 }
 
-/// Trouble of other kinds: a disk that is slow, or stalls; links that fail in a way that has a name; schedules;
-/// load; and a heartbeat out of turn.
+/// Samples slow or stalled disks, link presets, fault schedules, workloads and extra heartbeats.
 fn more_trouble(setup: &Setup, until_us: u64, dice: &mut Dice) -> Vec<(u64, Action)> {
     let pause_ms = dice.pick(&[1000, 4000, 15_000]);
     let kinds = dice.some(0..10);
@@ -163,6 +166,7 @@ fn more_trouble(setup: &Setup, until_us: u64, dice: &mut Dice) -> Vec<(u64, Acti
         if now_us >= until_us {
             return actions;
         }
+
         let lasts_ms = dice.pick(&[500, 3000, 10_000]);
         let end_us = (now_us + dice.between(1000, lasts_ms * 1000)).min(until_us);
         let server = dice.server(setup.servers);
@@ -185,6 +189,7 @@ fn more_trouble(setup: &Setup, until_us: u64, dice: &mut Dice) -> Vec<(u64, Acti
                 None => continue,
             },
         };
+
         actions.push((now_us, begin));
         actions.extend(end.map(|end| (end_us, end)));
     }

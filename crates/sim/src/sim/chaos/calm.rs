@@ -1,4 +1,4 @@
-//! How trouble ends: for everyone, or for a majority only.
+//! Ends the faults of a random run, for all servers or only for a majority.
 
 use super::{Dice, range};
 use crate::raft::{Configuration, Index, ServerId, ServerSet, Timer, quorum};
@@ -12,11 +12,11 @@ use crate::sim::world::World;
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
-/// A link that nothing is wrong with.
+/// A fast link without loss or duplication.
 const CLEAN: Link = Link { latency: range(1000, 2000), shape: Shape::Uniform, loss_ppm: 0, duplicate_ppm: 0 };
 
-/// What it takes to end all trouble, as the world is now: everyone up, every link whole and clean, held
-/// messages released, timings of the paper, and no background client. The protocol's variants stay.
+/// Returns the actions that end all faults: they bring servers up, repair links, release held messages,
+/// restore default timings and stop background clients. The protocol's options stay.
 #[must_use]
 pub fn calm(world: &World) -> Vec<Action> {
     let everyone: ServerSet = world.ids().collect();
@@ -27,35 +27,37 @@ pub fn calm(world: &World) -> Vec<Action> {
     if world.network().any_cut() {
         actions.push(Action::Heal);
     }
+
     actions.extend(clean_links(world, everyone));
     actions.extend(everyone.iter().flat_map(|id| heal(world, id)));
     actions.extend(release(world, |_| true));
     actions
 }
 
-/// How trouble ends for a majority only.
+/// A plan that ends the faults for a majority of the servers only.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Calm {
-    /// Those for whom it ends.
+    /// The servers that are healed.
     pub majority: ServerSet,
-    /// Whether somebody outside is still heard there.
+    /// Whether a server outside the majority stays up with links to it.
     pub disturbed: bool,
-    /// What it takes.
+    /// The actions that carry out the plan.
     pub actions: Vec<Action>,
 }
 
-/// Whether the storm of this seed ends for a majority only, where nothing else is said: every other does.
+/// Whether the fault run with this seed heals only a majority by default, as half of all seeds do.
 #[must_use]
 pub fn heals_a_majority_only(seed: Seed) -> bool {
     Dice(Xoshiro256PlusPlus::seed_from_u64(seed.0 ^ 0x0e2d_0e2d)).one_in(2)
 }
 
-/// The last thing that befalls most storms, where trouble has ended. Raft gets over it, if all are to elect a leader:
+/// Returns one last fault for the healed servers, after which Raft must still elect a leader. The seed
+/// chooses none, or one of these:
 ///
-/// - the power fails, so everyone restarts at the same moment;
-/// - that, and the clock of the server whose log ends first runs twice as fast. So it starts an election before the
-///   others can, and should not be elected. (Leases count on better clocks.)
-/// - the leader hears nobody any more, and is heard; and all others start an election at the same moment.
+/// - A power failure: all servers restart at once.
+/// - The same, and the server with the least up-to-date log gets a clock twice as fast. It times out first,
+///   and should not win. Not used with leases, which assume better clocks.
+/// - The leader can send but no longer receive, and all others start an election at once.
 #[must_use]
 pub fn last_blow(world: &World, among: ServerSet) -> Vec<Action> {
     let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(world.setup().seed.0 ^ 0x0ff0_0ff0));
@@ -66,6 +68,7 @@ pub fn last_blow(world: &World, among: ServerSet) -> Vec<Action> {
         let crash = ids().map(|server| Action::Crash { server });
         crash.chain(clock).chain(ids().map(|server| Action::Restart { server })).collect()
     };
+
     match dice.between(0, 3) {
         0 => restart(None),
         1 if !world.options().lease => {
@@ -85,23 +88,26 @@ pub fn last_blow(world: &World, among: ServerSet) -> Vec<Action> {
     }
 }
 
-/// What it takes to end trouble for a random majority, drawn from the run's seed: as [`calm`], but only among
-/// these. All other faults stay as they are: links, cuts, disks, clocks, held messages, and who is down or
-/// paused. Whoever is outside and up is cut off from the majority in both directions, or crashes; where PreVote,
-/// the check of the quorum and stickiness are on, it may as well stay, and its links may be cut in one
-/// direction. Clients talk to everyone.
+/// Like [`calm`], but heals only a random majority, chosen by the run's seed. All other faults remain.
 ///
-/// The majority is one in each configuration that its members may go by. None where only everyone is.
+/// Each running server outside the majority crashes or is cut off from it. If PreVote, CheckQuorum and
+/// stickiness are all on, it may instead stay connected, in one or both directions. Clients still reach every
+/// server.
+///
+/// The majority is a quorum in every configuration that its members may use. Returns `None` if no proper
+/// subset of the servers qualifies.
 #[must_use]
 pub fn calm_majority(world: &World) -> Option<Calm> {
     let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(world.setup().seed.0 ^ 0xca1a_ca1a));
     let majorities = majorities(world);
     let majority = *majorities.get(dice.below(majorities.len())?)?;
+
     let mut calm = Calm { majority, disturbed: false, actions: no_schedules(world).collect() };
     let outside: Vec<ServerId> = world.ids().filter(|id| !majority.contains(*id)).collect();
     for id in outside {
         calm.leave(world, id, dice);
     }
+
     calm.actions.push(calm_options(world));
     for (from, to) in pairs(majority) {
         if world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)) {
@@ -110,13 +116,14 @@ pub fn calm_majority(world: &World) -> Option<Calm> {
     }
     calm.actions.extend(clean_links(world, majority));
     calm.actions.extend(majority.iter().flat_map(|id| heal(world, id)));
+
     let inside = |end: Endpoint| end.server().is_none_or(|id| majority.contains(id));
     calm.actions.extend(release(world, |name| inside(name.from) && inside(name.to)));
     Some(calm)
 }
 
 impl Calm {
-    /// Leaves somebody outside, who must not disturb.
+    /// Plans what happens to a server outside the majority, so that it cannot disrupt the majority.
     fn leave(&mut self, world: &World, id: ServerId, dice: &mut Dice) {
         let Some(server) = world.server(id).filter(|server| server.is_active()) else { return };
         let Options { pre_vote, check_quorum, stickiness, .. } = *world.options();
@@ -128,14 +135,16 @@ impl Calm {
                 calm.cut(world, member, id);
             }
         };
+
         match dice.between(0, 5) {
             0 | 1 if !ignored => self.actions.push(Action::Crash { server: id }),
             _ if !ignored => both_ways(self),
-            // It goes by a configuration in which the others are no majority: it could still win an election.
+            // The healed servers are no quorum in a configuration that this server may use, so it could still
+            // win an election.
             _ if !enough => self.actions.push(Action::Crash { server: id }),
             0 => self.actions.push(Action::Crash { server: id }),
             1 => both_ways(self),
-            // It is heard and hears nobody, or the other way round.
+            // Cut its links in one direction only.
             2 | 3 => {
                 self.disturbed = true;
                 let deaf = dice.one_in(2);
@@ -144,7 +153,7 @@ impl Calm {
                     self.cut(world, from, to);
                 }
             }
-            // It stays as it is, and so do its links, also where the others' get better.
+            // Leave the server running, and keep its links as bad as they are.
             _ => {
                 self.disturbed = true;
                 for member in self.majority.iter() {
@@ -161,7 +170,7 @@ impl Calm {
         }
     }
 
-    /// What the link is by default it is from now on by itself.
+    /// Pins a link's current settings, so that a better default does not improve it.
     fn freeze(&mut self, world: &World, from: ServerId, to: ServerId) {
         let link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
         if link != CLEAN {
@@ -170,7 +179,7 @@ impl Calm {
     }
 }
 
-/// The majorities that leave somebody out who could come back, in an order that is always the same.
+/// Returns all quorums that exclude at least one server that is not retired, in a fixed order.
 fn majorities(world: &World) -> Vec<ServerSet> {
     let there = world.servers().iter().filter(|server| !server.retired);
     let there: Vec<&Server> = there.collect();
@@ -182,12 +191,13 @@ fn majorities(world: &World) -> Vec<ServerSet> {
         let mut known = servers.iter().flat_map(|server| possible(world, server)).peekable();
         known.peek().is_some() && known.all(|one| quorum::is_quorum(one, ids))
     };
+
     let all_but_one = (1..(1u32 << there.len()) - 1).map(set).filter(is_one);
     all_but_one.map(|servers| servers.iter().map(|server| server.node.id()).collect()).collect()
 }
 
-/// The configurations that a server goes by, or may fall back to: those in its log that may still be cut off,
-/// and the one before.
+/// Returns the configurations that a server uses or may fall back to: those in its log that can still be
+/// truncated, and the one before them.
 fn possible<'a>(world: &World, server: &'a Server) -> impl Iterator<Item = &'a Configuration> {
     let committed = world.servers().iter().map(|server| server.node.commit()).max().unwrap_or(Index(0));
     let node = &server.node;
@@ -195,7 +205,7 @@ fn possible<'a>(world: &World, server: &'a Server) -> impl Iterator<Item = &'a C
     known.filter(|configuration| !configuration.all_voters().is_empty())
 }
 
-/// Schedules end. What they have begun for a time ends in its time.
+/// Returns the action that ends all fault schedules, if any are running.
 fn no_schedules(world: &World) -> impl Iterator<Item = Action> + use<> {
     let any = !world.schedules().running().is_empty();
     any.then_some(Action::Calm).into_iter()
@@ -220,7 +230,7 @@ fn clean_links(world: &World, servers: ServerSet) -> impl Iterator<Item = Action
     pairs(servers).filter(bad).map(clean)
 }
 
-/// What it takes that a server runs, with a good clock and a good disk.
+/// Returns the actions that bring a server up and reset its clock and disk.
 fn heal(world: &World, id: ServerId) -> Vec<Action> {
     let Some(server) = world.server(id) else { return Vec::new() };
     let mut actions = Vec::new();
@@ -230,6 +240,7 @@ fn heal(world: &World, id: ServerId) -> Vec<Action> {
     if server.disk.lies || server.disk.fsync.is_some() {
         actions.push(Action::SetDisk { server: id, lies: false, fsync: None });
     }
+
     match (server.up, server.paused) {
         (false, _) if server.retired => {}
         (false, _) => actions.push(Action::Restart { server: id }),
@@ -239,7 +250,7 @@ fn heal(world: &World, id: ServerId) -> Vec<Action> {
     actions
 }
 
-/// Releases the held messages that are meant, in the order of their names.
+/// Releases the held messages that match `which`, in the order of their names.
 fn release(world: &World, which: impl Fn(PacketName) -> bool) -> impl Iterator<Item = Action> {
     let held = world.network().held().map(|packet| packet.name);
     let mut held: Vec<PacketName> = held.filter(|&name| which(name)).collect();

@@ -1,9 +1,9 @@
-//! Steps of the protocol by hand, one after the other, while time stands still.
+//! An adversary that stops time and drives the protocol step by step in manual mode.
 //!
-//! Many mistakes show only where a few things happen in one order, and nothing between them: a leader crashes with an
-//! entry that one other server has, the next leader does not get far, the first one comes back. Chance alone hardly
-//! brings that about, since heartbeats repair everything many times a second. So now and then a hand takes over. It
-//! sees who leads, whose logs are behind and which messages are on their way, and does something that is possible then.
+//! Many bugs need a few events in an exact order: a leader crashes with an entry that one other server has,
+//! the next leader does not get far, and the first one returns. Random faults rarely achieve that, since
+//! heartbeats repair the logs many times a second. The adversary sees the leaders, the logs and the messages
+//! in flight, and chooses among the steps that are possible.
 
 use super::Dice;
 use crate::kv::Op;
@@ -17,22 +17,22 @@ use crate::sim::world::World;
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
-/// What the hand does.
+/// A kind of step that the adversary can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// A server starts an election, and some of the others hear of it.
+    /// A server starts an election, and some peers receive its request.
     Elect,
-    /// A leader sends what some of the others lack.
+    /// A leader sends missing entries to some followers.
     Replicate,
     /// A leader takes a command.
     Command,
     /// A server crashes, and restarts.
     Restart,
-    /// A message that happens to be on its way arrives.
+    /// A random message in flight arrives.
     Deliver,
-    /// So does a copy of it.
+    /// A random message in flight arrives, and a copy stays in flight.
     Repeat,
-    /// A client asks a leader for something, and is answered if some of the others agree.
+    /// A client sends a request to a leader, which replicates it and answers.
     Serve,
     /// A leader adds a server, removes one, or replaces several.
     Reconfigure,
@@ -44,58 +44,62 @@ enum Step {
 
 use Step::{Command, Deliver, Elect, Reconfigure, Repeat, Replicate, Restart, Serve, Snapshot, Transfer};
 
-/// What Figure 2 has, as often as it is done.
+/// The steps within Figure 2 of the paper. Repeats make a step more likely.
 const FIGURE2: [Step; 13] = [
     Elect, Elect, Elect, Elect, Replicate, Replicate, Replicate, Replicate, Command, Restart, Deliver,
     Repeat, Serve,
 ];
-/// What the dissertation adds.
+/// The steps that need the dissertation's extensions.
 const MORE: [Step; 6] = [Reconfigure, Reconfigure, Reconfigure, Transfer, Snapshot, Serve];
 
-/// What is to be done next.
+/// An item on the adversary's stack of planned work.
 #[derive(Clone, Debug)]
 enum Next {
     Act(Action),
     /// The next action follows before any disk has finished a write.
     AtOnce,
-    /// The latest message on this way arrives, then the latest one back, this many in all.
+    /// Delivers the latest message from the first endpoint to the second, then the latest one back, up to
+    /// this many in all.
     Talk(Endpoint, Endpoint, u8),
 }
 
-/// A hand, and what it still has to do.
+/// Generates a short burst of manual actions, chosen from the cluster's current state.
 pub struct Hand {
     dice: Dice,
-    /// Whether it does more than Figure 2 has.
+    /// Whether to use the dissertation's extensions.
     more: bool,
-    /// What a client writes and reads: something new each time, of which little is left open.
+    /// The key that the client writes and reads. Each burst has a new one, so few operations on it stay
+    /// unfinished.
     key: String,
-    /// What it does. Each time it leaves out some of what it could do.
+    /// The random subset of steps that this burst uses.
     steps: Vec<Step>,
     /// Whether disks are slow: then one write is done between two steps, and a crash can lose others.
     pub slow: bool,
     left: u64,
-    /// The last one comes first.
+    /// The planned work, as a stack: the last item runs first.
     next: Vec<Next>,
 }
 
 impl Hand {
-    /// A hand that does what Figure 2 has, or more. What it does depends on the run's seed and on how much has happened,
-    /// and on nothing else.
+    /// Creates an adversary, which goes beyond Figure 2 if `more` is set. Its random choices are determined
+    /// by the run's seed and its number of events.
     #[must_use]
     pub fn new(world: &World, more: bool) -> Hand {
         // Not a draw of the world's: a purpose of the world with a subject that no link has.
         let seed = draw(world.setup().seed, Purpose::Latency, 1 << 17, world.events(), 0);
         let mut dice = Dice(Xoshiro256PlusPlus::seed_from_u64(seed));
+
         let left = dice.between(4, 24);
         let kinds = dice.between(0, 1023);
         let all = FIGURE2.into_iter().chain(MORE.into_iter().filter(|_| more));
         let steps = all.filter(|&step| step == Elect || kinds >> step as u64 & 1 == 0).collect();
+
         let slow = dice.one_in(4);
         let key = format!("by hand {}", world.events());
         Hand { dice, more, key, steps, slow, left, next: vec![Next::Act(Action::Manual { on: true })] }
     }
 
-    /// What it does next, as the world is now.
+    /// Returns the next action, or `None` when the burst is over.
     pub fn next(&mut self, world: &World) -> Option<Action> {
         loop {
             match self.next.pop() {
@@ -124,13 +128,14 @@ impl Hand {
         matches!(self.next.last(), Some(Next::AtOnce))
     }
 
-    /// Chooses a step. What comes last in it is put down first.
+    /// Chooses a step, and pushes its actions onto the stack in reverse order.
     fn think(&mut self, world: &World) {
         let step = self.dice.pick(&self.steps);
         let server = self.dice.server(world.servers().len() as u8);
         let leads = world.servers().iter().filter(|server| server.is_active() && server.node.is_leader());
         let leaders: Vec<ServerId> = leads.map(|server| server.node.id()).collect();
         let leader = self.dice.below(leaders.len()).map(|at| leaders[at]);
+
         match (step, leader) {
             (Elect, _) => self.elect(world, server),
             (Restart, _) => self.restart(server),
@@ -212,40 +217,45 @@ impl Hand {
         self.act(Action::Restart { server });
         self.act(Action::Crash { server });
         if self.more {
-            // In the middle of a write, if there is one; then it has crashed already.
+            // Tear the write in progress, if there is one. The plain crash is then skipped.
             self.act(Action::Tear { server });
         }
     }
 
-    /// A server stands in the latest term of those who are to hear it, or in the one after.
+    /// Plans an election in the highest term of the chosen voters, or in the term after it.
     fn elect(&mut self, world: &World, candidate: ServerId) {
         let Some(node) = world.server(candidate).map(|server| &server.node) else { return };
         let heard =
             if self.dice.one_in(3) { self.some_but(world, candidate) } else { self.voters(world, node) };
+
         match self.dice.between(0, 5) {
             0 | 1 => self.command(world, candidate),
             2 | 3 if self.steps.contains(&Reconfigure) => self.change(world, candidate),
             _ => {}
         }
+
         let times = if self.dice.one_in(6) { 1 } else { 2 };
         let rounds = if world.options().pre_vote { 2 } else { 1 };
         (0..rounds).for_each(|_| self.talk(candidate, heard, times));
+
         if self.dice.one_in(6)
             && let Some(voter) = heard.iter().next()
         {
-            // It crashes as soon as it has voted.
+            // One voter crashes as soon as it has voted.
             let alone = [voter].into_iter().collect();
             self.talk(voter, [candidate].into_iter().collect(), 1);
             self.restart(voter);
             self.talk(candidate, alone, 1);
         }
+
         let latest = heard.iter().filter_map(|id| world.server(id)).map(|s| s.node.term().0).max();
         let behind = latest.unwrap_or(0).saturating_sub(node.term().0).min(5);
         let stands = (behind + u64::from(self.dice.one_in(2))).max(1);
         (0..stands).for_each(|_| self.act(Action::Fire { server: candidate, timer: Timer::Election }));
     }
 
-    /// Those that would vote for it. A leader mostly need not hear that there is an election.
+    /// Returns the running servers whose logs allow a vote for `candidate`. Leaders are usually left out, so
+    /// that they miss the election.
     fn voters(&mut self, world: &World, candidate: &Node) -> ServerSet {
         let end = |node: &Node| (node.log().last_term(), node.log().last_index());
         let told = self.dice.one_in(4);
@@ -254,7 +264,7 @@ impl Hand {
         up.filter(agrees).map(Node::id).filter(|&id| id != candidate.id()).collect()
     }
 
-    /// One of the messages on their way arrives, and what is said to that.
+    /// Plans the delivery of a random message in flight, and of its reply.
     fn deliver(&mut self, world: &World, again: bool) {
         // Old replies are few, and do more harm than old requests.
         let replies = self.dice.one_in(2);
@@ -266,6 +276,7 @@ impl Hand {
             world.network().packets().filter(fits).map(|packet| packet.name).collect();
         crate::collections::sort(&mut names);
         let Some(message) = self.dice.below(names.len()).map(|at| names[at]) else { return };
+
         self.next.push(Next::Talk(message.to, message.from, 1));
         self.act(Action::Deliver { message });
         if again {
@@ -273,11 +284,12 @@ impl Hand {
         }
     }
 
-    /// A client writes or reads. Where there are two leaders, it writes by the one and reads by the other, who need not
-    /// know of the first.
+    /// Plans a client's write or read. With two leaders, the client writes to the newer one and reads from
+    /// the stale one.
     fn serve(&mut self, world: &World, leaders: &[ServerId], leader: ServerId) {
         let term = |id: &ServerId| world.server(*id).map(|server| server.node.term());
         let latest = leaders.iter().copied().max_by_key(term).unwrap_or(leader);
+
         if latest != leader || self.dice.one_in(2) {
             let modes = [ReadMode::Log, ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Lease];
             let mode = if self.more { self.dice.pick(&modes) } else { ReadMode::Log };
@@ -291,9 +303,10 @@ impl Hand {
 
     fn ask(&mut self, world: &World, leader: ServerId, op: Op, mode: Option<ReadMode>) {
         let (client, server) = (Endpoint::Client(ClientId(1)), Endpoint::Server(leader));
-        // Another leader need not hear of it.
+        // Replicate only to non-leaders, so that a stale leader stays unaware.
         let follows = world.servers().iter().filter(|server| !server.node.is_leader());
         let heard: ServerSet = follows.map(|server| server.node.id()).collect();
+
         // With sessions, the first request opens one.
         for _ in 0..if world.options().sessions { 2 } else { 1 } {
             self.next.push(Next::Talk(server, client, 1));
@@ -303,7 +316,7 @@ impl Hand {
         self.act(Action::Submit { op, to: Some(leader), mode, client: None });
     }
 
-    /// One of the others, or several.
+    /// Returns a random set of servers without `id`, which may be empty.
     fn some_but(&mut self, world: &World, id: ServerId) -> ServerSet {
         let servers = world.servers().len() as u8;
         let one = [self.dice.server(servers)].into_iter().collect();
@@ -312,7 +325,7 @@ impl Hand {
     }
 }
 
-/// The message that was sent last on this way.
+/// Returns the most recently sent message in flight from `from` to `to`.
 fn latest(world: &World, from: Endpoint, to: Endpoint) -> Option<PacketName> {
     world.network().between(from, to).map(|packet| packet.name).max()
 }

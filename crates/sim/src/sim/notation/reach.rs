@@ -1,13 +1,12 @@
-//! Whether any run of Raft comes to a state: what speaks against it, each in a sentence.
+//! Finds reasons why no run of Raft can reach a given cluster state.
 //!
-//! **Nothing is said without certainty.** An objection holds whatever was lost, delayed or doubled, whoever
-//! crashed and came back, and in whatever terms nobody that we see has led; it takes for granted that
-//! all rules are on, that disks keep what they have acknowledged, and that these servers were the voters
-//! from the beginning. Where nothing is said, the state may still be out of reach.
+//! **Every reason is a proof.** It holds for any message loss, delay or duplication, any crashes, and any
+//! leaders of terms that left no trace. It assumes that all rules are on, that disks keep acknowledged
+//! writes, and that membership never changed. A state without such a reason may still be unreachable.
 //!
-//! What is known of a term: whoever leads it, or has entries of it in a log, shows with which log its
-//! leader was elected. Servers only ever go to higher terms, so what a server did in a term it did before
-//! what it did in any later one.
+//! The arguments rest on two facts. A term's leader, or any log with entries of that term, reveals the log
+//! with which the leader was elected. And terms only increase, so a server's steps in one term precede its
+//! steps in later terms.
 
 use super::Shorthand;
 use crate::collections::Map;
@@ -15,12 +14,12 @@ use crate::i18n::{Arg, Said, clauses, say};
 use crate::raft::{Index, RoleName, ServerId, ServerSet, Term, quorum};
 use std::fmt;
 
-/// Why no run of Raft comes to a state.
+/// A reason why no run of Raft reaches a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Objection {
     /// A sentence or two, without the last full stop.
     pub why: Said,
-    /// Where Raft says so.
+    /// The section of the paper that supports the reason.
     pub section: &'static str,
 }
 
@@ -30,28 +29,29 @@ impl fmt::Display for Objection {
     }
 }
 
-/// What speaks against that a run of Raft comes to this state; nothing if nothing is known to.
+/// Returns the reasons why Raft cannot reach this state. An empty list does not prove it reachable.
 #[must_use]
 pub fn objections(states: &[Shorthand]) -> Vec<Objection> {
     objections_despite(states, Unknown { commits: ServerSet::EMPTY, logs: ServerSet::EMPTY })
 }
 
-/// The servers whose commitIndex, and whose log, was not typed. In the state they have 0, and an empty log.
+/// The servers whose commitIndex or log the user left out. The state has 0 or an empty log in their place.
 #[derive(Clone, Copy)]
 pub(super) struct Unknown {
     pub(super) commits: ServerSet,
     pub(super) logs: ServerSet,
 }
 
-/// What speaks against a state, whatever its unknown parts are.
+/// Returns the reasons that make a state unreachable for all values of its omitted fields.
 pub(super) fn objections_despite(states: &[Shorthand], unknown: Unknown) -> Vec<Objection> {
     if states.iter().any(|state| state.covered > 0) {
-        // The terms of what a snapshot covers are not written.
+        // The terms of the entries in a snapshot are unknown.
         return Vec::new();
     }
+
     let mut judge = Judge { states, unknown, terms: Map::new(), found: Vec::new() };
     judge.look_at_logs();
-    // What follows reads the logs as one tree.
+    // The remaining checks assume that Log Matching holds.
     if judge.found.is_empty() {
         judge.learn_terms();
         judge.look_at_elections();
@@ -66,13 +66,13 @@ pub(super) fn objections_despite(states: &[Shorthand], unknown: Unknown) -> Vec<
 /// What is known of a term that had a leader.
 #[derive(Clone, Copy)]
 struct Reign<'a> {
-    /// Who leads it now.
+    /// The server that still leads this term, if any.
     leader: Option<ServerId>,
     /// The log with which its leader was elected.
     before: &'a [Term],
 }
 
-/// That no run leads to a state, in a sentence without its full stop. The objections follow it.
+/// Returns the sentence that introduces the reasons why a state is unreachable, without its full stop.
 #[must_use]
 pub fn unreachable() -> Said {
     say!("error-state-unreachable")
@@ -81,7 +81,7 @@ pub fn unreachable() -> Said {
 struct Judge<'a> {
     states: &'a [Shorthand],
     unknown: Unknown,
-    /// By term: those that are known to have had a leader.
+    /// The terms that are known to have had a leader.
     terms: Map<Term, Reign<'a>>,
     found: Vec<Objection>,
 }
@@ -95,17 +95,17 @@ impl Shorthand {
         self.role == Some(RoleName::Candidate)
     }
 
-    /// The term of its entry at that index.
+    /// Returns the term of the entry at `index`, counted from 1.
     fn at(&self, index: usize) -> Option<Term> {
         index.checked_sub(1).and_then(|slot| self.entries.get(slot)).copied()
     }
 
-    /// Its entries of earlier terms.
+    /// Returns the entries of terms before `term`.
     fn before(&self, term: Term) -> &[Term] {
         &self.entries[..self.entries.partition_point(|&entry| entry < term)]
     }
 
-    /// The index of its first entry of that term.
+    /// Returns the index of the first entry of `term`.
     fn first_of(&self, term: Term) -> Option<usize> {
         let first = self.before(term).len() + 1;
         (self.at(first) == Some(term)).then_some(first)
@@ -117,7 +117,7 @@ impl Shorthand {
     }
 }
 
-// Each server, and any two.
+// Checks of single servers and of pairs.
 impl<'a> Judge<'a> {
     fn object(&mut self, section: &'static str, why: Said) {
         self.found.push(Objection { why, section });
@@ -144,9 +144,11 @@ impl<'a> Judge<'a> {
             let (a, b, term) = (one.server, other.server, one.term);
             return self.object("§5.2", say!("error-two-leaders", term, a, b));
         }
+
         self.match_logs(one, other);
         self.look_at_leader(one, other);
         self.look_at_leader(other, one);
+
         let upto = one.committed().min(other.committed());
         if let Some(index) = (1..=upto).find(|&index| one.at(index) != other.at(index)) {
             let (a, b) = (one.server, other.server);
@@ -154,7 +156,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Log Matching, and that the entries of a term stand in one row.
+    /// Checks Log Matching, and that each term's entries begin at the same index in both logs.
     fn match_logs(&mut self, one: &Shorthand, other: &Shorthand) {
         let (a, b) = (one.server, other.server);
         let length = one.entries.len().min(other.entries.len());
@@ -163,6 +165,7 @@ impl<'a> Judge<'a> {
         if let (Some(differ), Some(equal)) = (differ, equal) {
             return self.object("§5.3", say!("error-logs-differ", a, b, equal, differ));
         }
+
         let mut terms = one.entries.clone();
         terms.dedup();
         for term in terms {
@@ -180,6 +183,7 @@ impl<'a> Judge<'a> {
         if !leader.leads() || self.unknown.logs.contains(server) {
             return;
         }
+
         let of_term = (1..=other.entries.len()).filter(|&index| other.at(index) == Some(term));
         if let Some(index) = of_term.into_iter().find(|&index| leader.at(index) != Some(term)) {
             self.object("§5.3", say!("error-leader-lacks-own", leader = server, term, b, index));
@@ -187,7 +191,7 @@ impl<'a> Judge<'a> {
     }
 }
 
-// Elections.
+// Checks of elections.
 impl<'a> Judge<'a> {
     fn learn_terms(&mut self) {
         for state in self.states {
@@ -232,11 +236,13 @@ impl<'a> Judge<'a> {
             return self
                 .object("§5.2", say!("error-too-few-in-term", led, most, count = there.len(), who, term));
         }
+
         // A candidate has voted for itself.
         let stood = |state: &&Shorthand| state.stands() && state.term == term;
         let (own, others): (Vec<&Shorthand>, Vec<&Shorthand>) = there.iter().copied().partition(stood);
         let newer: Vec<&Shorthand> =
             others.iter().copied().filter(|state| !self.may_have_voted(state, term, reign, terms)).collect();
+
         if others.len() - newer.len() < self.majority() {
             let absent: Vec<&Shorthand> = self.states.iter().filter(|state| state.term < term).collect();
             let behind = (!absent.is_empty()).then(|| {
@@ -251,22 +257,23 @@ impl<'a> Judge<'a> {
                 let who = servers(&newer);
                 say!("error-had-newer-log", count = newer.len(), who, log = show(reign.before))
             });
+
             let section = if newer.is_empty() { "§5.2" } else { "§5.4.1" };
             let why = clauses(behind.into_iter().chain(stood).chain(ahead));
             self.object(section, say!("error-too-few-votes", led, most, why));
         }
     }
 
-    /// Whether a server that did not stand can have voted for the leader of that term, or been it.
+    /// Whether a server that is not a candidate in `term` can have voted for that term's leader, or been that
+    /// leader.
     fn may_have_voted(&self, state: &Shorthand, term: Term, reign: Reign, terms: &Map<Term, Reign>) -> bool {
         let own = state.before(term);
         let up_to_date = (own.last(), own.len()) <= (reign.before.last(), reign.before.len());
         up_to_date || self.may_have_come_later(state, term, terms)
     }
 
-    /// Whether a server's last entry of an earlier term can have come to it after that term: from the leader
-    /// of a later one, which had it. Of a term that nobody is known to have led somebody may have been the
-    /// leader, if there was a majority to vote in it.
+    /// Whether a server can have received its last entry from before `term` only later, from the leader of a
+    /// later term. Any term that a majority has reached may have had such a leader, even if none is known.
     fn may_have_come_later(&self, state: &Shorthand, term: Term, terms: &Map<Term, Reign>) -> bool {
         let own = state.before(term);
         let later = (term.0 + 1)..=state.term.0;
@@ -274,13 +281,14 @@ impl<'a> Judge<'a> {
         if later.is_empty() {
             return false;
         }
+
         let voted = self.term_of_majority().0.min(*later.end());
         let known_voted = known().filter(|(known, _)| known.0 <= voted).count() as u64;
         let unknown = voted.saturating_sub(term.0) > known_voted;
         unknown || known().any(|(_, reign)| reign.before.starts_with(own))
     }
 
-    /// The highest term in which a majority can have been.
+    /// Returns the highest term that a majority has reached.
     fn term_of_majority(&self) -> Term {
         let mut terms: Vec<Term> = self.states.iter().map(|state| state.term).collect();
         crate::collections::sort_by_key(&mut terms, |term| std::cmp::Reverse(*term));
@@ -288,7 +296,7 @@ impl<'a> Judge<'a> {
     }
 }
 
-// What is committed.
+// Checks of commit indexes.
 impl Judge<'_> {
     fn look_at_commits(&mut self) {
         for state in self.states.iter().filter(|state| state.committed() > 0) {
@@ -298,18 +306,19 @@ impl Judge<'_> {
         }
     }
 
-    /// Somebody committed it: the leader of some term, when an entry of that term, there or behind, was on a
-    /// majority (§5.4.2). Those who stored it have it still, and all later leaders have it.
+    /// Checks that some leader can have committed up to this server's commitIndex. That needs an entry of the
+    /// leader's term, at that index or later, on a majority (§5.4.2) and in the logs of all later leaders.
     fn commit_of(&self, state: &Shorthand) -> Result<(), Objection> {
         let (server, commit) = (state.server, state.committed());
         let mut reason = None;
         for term in self.terms.keys() {
             match self.committed_in(state, commit, *term) {
                 Ok(()) => return Ok(()),
-                // The reason that comes closest.
+                // Keep the reason of the term that passed the most checks.
                 Err(why) => reason = reason.max(why),
             }
         }
+
         let most = self.most();
         Err(match reason {
             Some(Against::Later(leader)) => Objection {
@@ -330,19 +339,23 @@ impl Judge<'_> {
     fn committed_in(&self, state: &Shorthand, commit: usize, term: Term) -> Result<(), Option<Against>> {
         let holders = |index: usize| self.states.iter().filter(move |it| it.at(index) == Some(term));
         let first = self.states.iter().find_map(|it| it.first_of(term)).unwrap_or(0).max(commit);
-        // One who stored it shows what came before.
+        // By Log Matching, any server with that entry shows the leader's log before it.
         let same = holders(first).next().is_some_and(|it| it.at(commit) == state.at(commit));
         let committed = same && holders(first).count() >= self.majority();
-        // Who stands in that term has heard of no leader of it, and a leader counts entries of its own term.
+
+        // A candidate has not heard from a leader of its term, and a leader commits only up to entries of its
+        // own term.
         let own = state.term == term && (state.stands() || state.leads() && state.at(commit) != Some(term));
         if !committed || own || term > state.term {
             return Err(None);
         }
+
         let mut later = self.terms.from(&Term(term.0 + 1));
         let has = |reign: &Reign| reign.before.get(first - 1) == Some(&term);
         if let Some((&leader, _)) = later.find(|(_, reign)| !has(reign)) {
             return Err(Some(Against::Later(leader)));
         }
+
         let leader = self.terms[&term].leader.filter(|id| !self.unknown.commits.contains(*id));
         let leader = leader.and_then(|id| self.states.get(id.slot()));
         match leader {
@@ -352,12 +365,12 @@ impl Judge<'_> {
     }
 }
 
-/// What speaks against that the leader of some term committed something; the last comes closest to it.
+/// Why a term's leader cannot have committed an entry. Later variants have passed more checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Against {
-    /// The leader of this later term lacks it.
+    /// The leader of this later term lacks the entry.
     Later(Term),
-    /// The leader leads still, and has not committed it.
+    /// The term's leader is still in office, and its commitIndex is lower.
     Leader(ServerId),
 }
 

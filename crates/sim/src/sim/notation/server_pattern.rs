@@ -1,22 +1,22 @@
-//! What was typed of one server, however it was spelled.
+//! One server's state as the user entered it, with omitted fields left unknown.
 
 use super::Shorthand;
 use crate::i18n::{Said, say};
 use crate::raft::{Index, RoleName, ServerId, Term};
 
-/// What was typed of one server.
+/// A partial description of one server's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ServerPattern {
-    /// Which server.
+    /// The server's id.
     pub server: ServerId,
-    /// Its name in the text.
+    /// The server's name in the input.
     pub name: String,
-    /// What it is; nothing when it has crashed. Without a letter it is a follower, as every server is after a restart.
+    /// The role, or `None` if the server has crashed. Defaults to follower, the role after a restart.
     pub role: Option<RoleName>,
     /// currentTerm.
     pub term: Option<Term>,
-    /// The terms of its entries; nothing for `*`, which is any log.
+    /// The terms of the log entries. `None` for `*`, which matches any log.
     pub entries: Option<Vec<Term>>,
     /// commitIndex.
     pub commit: Option<Index>,
@@ -31,13 +31,13 @@ impl ServerPattern {
         ServerPattern { server, name, role, term: None, entries: None, commit: None, label: None }
     }
 
-    /// Its name as it was typed, for sentences.
+    /// Returns the name as the user typed it, for messages.
     #[must_use]
     pub fn label(&self) -> &str {
         self.label.as_ref().unwrap_or(&self.name)
     }
 
-    /// Refuses what no server can be, whatever the others are.
+    /// Checks that this server's state is possible, regardless of the other servers.
     pub(super) fn check(&self) -> Result<(), Said> {
         let ServerPattern { server, role, term, commit, .. } = *self;
         let entries = self.entries.as_deref().unwrap_or_default();
@@ -56,7 +56,7 @@ impl ServerPattern {
         Ok(())
     }
 
-    /// Whether it is the leader of its term.
+    /// Whether the server is a leader.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.role == Some(RoleName::Leader)

@@ -9,8 +9,9 @@ use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 
 /// The most entries that the shorthand takes for one server.
 pub(super) const ENTRIES_MAX: usize = 1000;
-/// What stands for an empty log, and for any log.
+/// The spellings of an empty log.
 pub(super) const EMPTY: [&str; 4] = ["-", "–", "∅", "empty"];
+/// The spellings of a wildcard, which matches any log.
 pub(super) const ANY: [&str; 3] = ["*", "?", "any"];
 
 pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, Said> {
@@ -19,10 +20,12 @@ pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, Said> {
     let separated =
         parts.iter().map(|part| words(split_name(part).1).filter_map(read_number).collect::<Vec<_>>());
     let terms: Vec<u64> = separated.filter(|log| log.len() > 1).flatten().collect();
+
     let is_ours = |part: &&str| {
         split_name(part).0.strip_prefix(['S', 's']).and_then(read_number).is_some_and(|n| n > 0)
     };
     let has_our_names = parts.iter().all(is_ours);
+
     let mut servers: Vec<ServerPattern> = Vec::new();
     for (number, part) in (1..).zip(parts) {
         let (name, rest) = split_name(part);
@@ -35,14 +38,16 @@ pub(super) fn read(text: &str) -> Result<Vec<ServerPattern>, Said> {
         if typed.is_some_and(|typed| typed != server) || servers.iter().any(|other| other.name == name) {
             return Err(say!("error-state-order", part, next = server));
         }
+
         let pattern = read_server(server, part, (name, rest), &terms)?;
         pattern.check()?;
         servers.push(pattern);
     }
+
     if servers.is_empty() { Err(say!("error-state-empty")) } else { Ok(servers) }
 }
 
-/// The text of each server. A comma ends one if a name follows it.
+/// Splits the text into servers. A comma separates servers only if a name follows it.
 fn parts(text: &str) -> impl Iterator<Item = &str> {
     let is_name = |rest: &str| {
         let word = words(rest).next().unwrap_or_default();
@@ -85,6 +90,7 @@ pub(super) fn read_server(
     if name.eq_ignore_ascii_case("leader") {
         pattern.role = Some(RoleName::Leader);
     }
+
     // `[5]224` is a snapshot, and `[5]` too, unless other logs are lists.
     if let Some((inside, after)) = rest.split_once('[').and_then(|(_, list)| list.split_once(']'))
         && read_number(inside).is_some()
@@ -96,6 +102,7 @@ pub(super) fn read_server(
             text = rest.split_whitespace().find(|word| word.contains('[')).unwrap_or(rest)
         ));
     }
+
     let mut words = words(rest).peekable();
     // `S1:c2` is a candidate, and `S1 c2` has committed two entries.
     let has_colon = part[..part.len() - rest.len()].ends_with([':', '：']);
@@ -105,6 +112,7 @@ pub(super) fn read_server(
     if let Some(word) = words.next_if(is_role) {
         (pattern.role, pattern.term) = read_role(&format!("{name}:{word}"), word)?;
     }
+
     let mut log = Vec::new();
     for word in words {
         if word.starts_with(['c', 'C']) {
@@ -117,6 +125,7 @@ pub(super) fn read_server(
             log.push(word);
         }
     }
+
     let one = |word: &&str| {
         read_number(word)
             .filter(|term| *term > 0)
@@ -131,6 +140,7 @@ pub(super) fn read_server(
         }
         _ => Some(log.iter().map(one).collect::<Result<_, _>>()?),
     };
+
     let entries = pattern.entries.as_ref().map_or(0, Vec::len);
     if entries > ENTRIES_MAX {
         return Err(say!("error-state-entries", server, entries, most = ENTRIES_MAX));
@@ -138,7 +148,7 @@ pub(super) fn read_server(
     Ok(pattern)
 }
 
-/// A role with its term, if it has one: `L4`, `x`.
+/// Parses a role letter with an optional term: `L4`, `x`.
 fn read_role(part: &str, word: &str) -> Result<(Option<RoleName>, Option<Term>), Said> {
     let mut letters = word.chars();
     let role = match letters.next() {

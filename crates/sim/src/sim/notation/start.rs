@@ -1,4 +1,4 @@
-//! A typed state as the start of a run, which needs a value for all that was left out.
+//! Turns a state that the user entered into the start of a run, by filling in the omitted fields.
 //!
 //! A run stores its start in shorthand, followed by the typed text if that differs. So a recording keeps its meaning when the
 //! reader of pasted texts changes, and can be played without that reader.
@@ -10,14 +10,14 @@ use crate::raft::{RoleName, Term};
 /// Reads the shorthand of a cluster as the start of a run. See [`Pattern::filled`] for what is left out.
 ///
 /// # Errors
-/// A sentence that says where it could not be read, and what stands there in a good one.
+/// A sentence that names the unreadable part and what was expected there.
 pub fn parse(text: &str) -> Result<Vec<Shorthand>, String> {
     let servers =
         spelling::read(without_typed(text)).map_err(|why| crate::spelling::shortened(why.into()))?;
     Ok(initial_states(&servers))
 }
 
-/// The shorthand in a stored start.
+/// Returns the shorthand part of a stored start state, without the user's original text.
 #[must_use]
 pub fn without_typed(text: &str) -> &str {
     text.split_once(TYPED).map_or(text, |(shorthand, _)| shorthand)
@@ -31,8 +31,8 @@ fn write(states: &[Shorthand]) -> String {
     states.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ")
 }
 
-/// The same state with a term for every server that was typed without one, if only that makes it one that Raft can reach: figures
-/// of logs seldom have them. Anything else comes back as it is.
+/// Fills in omitted terms, if that is needed and enough to make the state pass the reachability checks:
+/// figures of logs seldom give terms. Otherwise returns `text` unchanged.
 #[must_use]
 pub fn with_terms(text: &str) -> String {
     spelling::read(text)
@@ -48,7 +48,8 @@ pub fn start_text(text: &str) -> String {
     pattern.map_or(text.into(), |pattern| starting_in(text, &initial_states(&pattern.servers)))
 }
 
-/// The same with the terms of [`with_terms`]. The typed names stay, and so does the fact that these terms were not typed.
+/// Like [`start_text`], with the terms of [`with_terms`]. The original text is kept, with its names and
+/// omissions.
 #[must_use]
 pub fn start_text_with_terms(text: &str) -> String {
     let states = Pattern::parse(text).ok().and_then(|pattern| choose_terms(&pattern.servers));
@@ -67,11 +68,14 @@ fn choose_terms(servers: &[ServerPattern]) -> Option<Vec<Shorthand>> {
     let last = |state: &Shorthand| (state.entries.last().copied().unwrap_or_default(), state.entries.len());
     let leader = states.iter().position(|state| state.role == Some(RoleName::Leader));
     let leader = leader.filter(|_| !objections(&states).is_empty())?;
-    // Its term is a new one; a server with a more up-to-date log did not vote for it, and may not know of it.
+
+    // Give the leader a new term. A server with a more up-to-date log did not vote for it, and may not know
+    // of that term.
     let newest = states.iter().map(|state| state.term).max().unwrap_or_default();
     if servers[leader].term.is_none() {
         states[leader].term = newest.next();
     }
+
     let (term, own) = (states[leader].term, last(&states[leader]));
     let before = Term(term.0.saturating_sub(1));
     for (n, state) in states.iter_mut().enumerate() {
@@ -79,5 +83,6 @@ fn choose_terms(servers: &[ServerPattern]) -> Option<Vec<Shorthand>> {
             state.term = if last(state) > own { before } else { term }.max(state.term);
         }
     }
+
     objections(&states).is_empty().then_some(states)
 }

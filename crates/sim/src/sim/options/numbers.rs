@@ -1,20 +1,20 @@
-//! Times, ranges and chances as people write them.
+//! Parses and formats durations, ranges and percentages.
 
 use crate::i18n::say;
 use crate::raft::TimerRange;
 
-/// Milliseconds with at most three decimals, as microseconds.
+/// Parses decimal milliseconds into microseconds.
 ///
 /// # Errors
-/// A sentence that says what to write.
+/// A message that describes the expected input.
 pub fn ms(text: &str) -> Result<u64, String> {
     decimal(text, 1000).ok_or_else(|| say!("panel-enter-time").into())
 }
 
-/// `150-300` or a single `150`, in milliseconds.
+/// Parses `150-300` or a single `150`, in milliseconds.
 ///
 /// # Errors
-/// A sentence that says what to write.
+/// A message that describes the expected input.
 pub fn range(text: &str) -> Result<TimerRange, String> {
     let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
     match (ms(min), ms(max)) {
@@ -23,25 +23,25 @@ pub fn range(text: &str) -> Result<TimerRange, String> {
     }
 }
 
-/// A percentage from 0 to 100, with or without its sign, as parts in a million.
+/// Parses a percentage from 0 to 100, with or without `%`, into parts per million.
 ///
 /// # Errors
-/// A sentence that says what to write.
+/// A message that describes the expected input.
 pub fn percent(text: &str) -> Result<u32, String> {
     let ppm = decimal(text.trim().trim_end_matches('%'), 10_000).and_then(|ppm| u32::try_from(ppm).ok());
     ppm.filter(|&ppm| ppm <= 1_000_000).ok_or_else(|| say!("panel-enter-percent").into())
 }
 
-/// A whole number.
+/// Parses a whole number.
 ///
 /// # Errors
-/// A sentence that says what to write.
+/// A message that describes the expected input.
 pub fn whole(text: &str) -> Result<u32, String> {
     text.trim().parse().map_err(|_| say!("panel-enter-whole").into())
 }
 
-/// A number with decimals, in whole parts of a unit. Whole numbers do it: to read any f64, the page would
-/// load ten kilobytes of tables.
+/// Parses a decimal number, multiplies it by `unit` and rounds. Integer arithmetic keeps the tables for
+/// parsing floats out of the page.
 #[must_use]
 pub fn decimal(text: &str, unit: u64) -> Option<u64> {
     let text = text.trim();
@@ -50,6 +50,7 @@ pub fn decimal(text: &str, unit: u64) -> Option<u64> {
     if !(1..=15).contains(&text.len()) || text == "." || !digits.clone().all(|digit| digit.is_ascii_digit()) {
         return None;
     }
+
     let value = digits.fold(0, |value, digit| value * 10 + u128::from(digit - b'0'));
     let scale = 10_u128.pow(parts.len() as u32);
     u64::try_from((value * u128::from(unit) + scale / 2) / scale).ok()
@@ -63,7 +64,7 @@ pub fn ms_text(us: u64) -> String {
     if decimals.is_empty() { (us / 1000).to_string() } else { format!("{}.{decimals}", us / 1000) }
 }
 
-/// A range as [`range`] reads it.
+/// Formats a range in the form that [`range`] parses.
 #[must_use]
 pub fn range_text(range: TimerRange) -> String {
     if range.min_us == range.max_us {

@@ -1,10 +1,10 @@
-//! Options as text, as they stand in the page's address and in its fields.
+//! Converts options to and from text, for the page's URL and form fields.
 
 use super::numbers::{ms, ms_text, percent, percent_text, range, range_text, whole};
 use super::{Field, Options, Row};
 use crate::i18n::{self, Said, say};
 
-/// What is shorter in the address than elsewhere.
+/// The names that are abbreviated in URLs.
 const SHORT: [(&str, &str); 4] = [
     ("backtracking", "backtrack"),
     ("stepByOne", "step"),
@@ -12,23 +12,23 @@ const SHORT: [(&str, &str); 4] = [
     ("workloadEvery", "workload"),
 ];
 
-/// The name of an option or a value, as it stands in the address.
+/// Returns the name of an option or value as it appears in URLs.
 #[must_use]
 pub fn short(name: &'static str) -> &'static str {
     SHORT.iter().find(|(long, _)| *long == name).map_or(name, |(_, short)| short)
 }
 
 impl Row {
-    /// Its name for people, with the unit.
+    /// Returns the option's label, including its unit.
     #[must_use]
     pub fn label(&self) -> Said {
         say!("option-label", name = self.name)
     }
 
-    /// The value, as it stands in the address.
+    /// Returns the option's value as it appears in URLs.
     #[must_use]
     pub fn get(&self, options: &Options) -> String {
-        // The fields are reached by one function each, which may change them.
+        // The accessors need `&mut`, so read from a copy.
         let mut options = options.clone();
         match self.field {
             Field::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
@@ -40,10 +40,10 @@ impl Row {
         }
     }
 
-    /// Takes a value as it stands in the address.
+    /// Sets the option from text in the form of [`Row::get`].
     ///
     /// # Errors
-    /// A sentence that says what to write.
+    /// A message that describes the expected input.
     pub fn set(&self, options: &mut Options, value: &str) -> Result<(), String> {
         match self.field {
             Field::Flag(of) => {
@@ -69,7 +69,7 @@ impl Row {
         Ok(())
     }
 
-    /// The names of the values to choose from; none where any can be written.
+    /// Returns the names of an enum option's values. Empty for other options.
     #[must_use]
     pub fn choices(&self) -> Vec<&'static str> {
         if let Field::Choice(of) = self.field { of(&mut Options::default()).names() } else { Vec::new() }

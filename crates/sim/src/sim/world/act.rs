@@ -1,4 +1,4 @@
-//! What a person or a script does to the world.
+//! Validates actions and applies them to the world.
 
 use super::{Draft, Watch, World};
 use crate::i18n::{Said, say};
@@ -21,10 +21,10 @@ use crate::sim::server::{Running, Server};
 use crate::sim::workload::Workload;
 
 impl World {
-    /// Whether an action would do anything.
+    /// Checks whether an action would have an effect, without applying it.
     ///
     /// # Errors
-    /// Why it would not.
+    /// The reason why the action would be refused.
     pub fn check(&self, action: &Action) -> Result<(), Refusal> {
         let server = |id| self.existing(id);
         let running = |id| self.running(id);
@@ -32,6 +32,7 @@ impl World {
         let message =
             |name: PacketName| self.network.packet(name).ok_or(Refusal::NoSuchMessage { message: name });
         let ensure = |held: bool, refusal: Refusal| if held { Ok(()) } else { Err(refusal) };
+
         ensure(!(self.options.paper && action.is_beyond_paper()), Refusal::BeyondPaper)?;
         match action {
             Action::Crash { server: id } => {
@@ -119,14 +120,14 @@ impl World {
                 server(*follower).map(drop)
             }
             Action::SetOptions { options } => {
-                // What went before may have left snapshots, or members that Figure 2 does not know.
+                // The run may already have snapshots or membership changes, which Figure 2 lacks.
                 let why = say!("cannot-restrict-later");
                 ensure(self.options.paper || !options.paper, Refusal::Nonsense { why })?;
                 options.check().map_err(|why| Refusal::Nonsense { why })
             }
             Action::SetRules { off } => ensure(*off != self.rules, Refusal::Already),
             Action::Propose { server: id, op } => {
-                // A guest has to refuse by itself.
+                // A guest gets the command even if it is not the leader: its own code must refuse it.
                 let may_append = active(*id)?.node.is_leader() || self.seats.contains(*id);
                 ensure(may_append, Refusal::NotLeader { server: *id })?;
                 check_texts(op)
@@ -189,17 +190,17 @@ impl World {
         }
     }
 
-    /// Does something to the world, now. An action that would do nothing is an event as well, that says
-    /// so.
+    /// Applies an action now. A refused action also produces an event, which holds the reason.
     ///
     /// # Errors
-    /// Why it did nothing.
+    /// The reason why the action was refused.
     pub fn act<W: Watch>(&mut self, action: &Action, watch: &mut W) -> Result<EventId, Refusal> {
         let (id, done) = self.act_because(action, None, watch);
         done.map(|()| id)
     }
 
-    /// The same, on behalf of the event that has set a schedule. The event's number, and why it did nothing.
+    /// Like [`World::act`], with a cause for scheduled actions. Returns the event's id even if the action is
+    /// refused.
     pub(super) fn act_because<W: Watch>(
         &mut self,
         action: &Action,
@@ -211,12 +212,14 @@ impl World {
         let what = || What::Acted { action: action.clone(), refused: None };
         let mut draft = self.begin(touched, [cause, None], what, watch);
         let id = draft.id;
+
         if checked.is_ok() {
             self.carry_out_action(action, &mut draft, watch);
             (0..self.servers.len()).for_each(|slot| self.plan(slot));
             self.agenda.put_clients(&self.clients);
         }
-        // A server may have been asked, and decline: what it decided is in the event.
+
+        // A valid request may still be declined by the server. The event holds its rule checks.
         let declined = draft.refused.take().filter(|_| action.asks_server());
         let done = checked.and(match declined {
             Some((server, why)) => Err(Refusal::Declined { server, why }),
@@ -225,6 +228,7 @@ impl World {
         if let Some(Event { what: What::Acted { refused, .. }, .. }) = &mut self.told {
             *refused = done.clone().err();
         }
+
         draft.acted = done.is_ok() && !action.only_asks();
         self.close(&draft, watch);
         if done.is_ok() {
@@ -234,8 +238,8 @@ impl World {
         (id, done)
     }
 
-    /// Who is asked to change the configuration or to hand leadership over: the one that is named, or
-    /// whoever leads the latest term.
+    /// Returns the server that gets a membership change or a transfer: `at`, or else the active leader of the
+    /// highest term.
     pub(super) fn asked(&self, at: Option<ServerId>) -> Result<ServerId, Refusal> {
         let leaders = self.servers.iter().filter(|server| server.is_active() && server.node.is_leader());
         let id = match at {
@@ -264,7 +268,7 @@ impl World {
         if server.paused { Err(Refusal::Paused { server: id }) } else { Ok(server) }
     }
 
-    /// The server whose state an action changes by itself.
+    /// Returns the server whose state the action changes directly.
     fn touched_by(&self, action: &Action) -> Option<ServerId> {
         match action {
             Action::Crash { server }
@@ -373,25 +377,26 @@ impl World {
                 let mode = if reads { mode } else { ReadMode::Log };
                 let follower = || self.clients[slot].follower(self.servers.len() as u8);
                 let to = to.or_else(|| (mode == ReadMode::Follower).then(follower));
+
                 self.clients[slot].queue.push_back(Wish { op: op.clone(), to, mode });
                 if self.clients[slot].begin(self.now_us, draft.id) {
                     self.ask(slot, draft);
                 }
             }
-            // These are events of their own, that follow.
+            // `follow_up` handles these as separate events.
             Action::Fire { .. } | Action::Deliver { .. } | Action::Drop { .. } => {}
         }
     }
 
-    /// What an action brings about that is an event like any other.
+    /// Processes the ordinary events that an action triggers, such as a timeout or a delivery.
     fn follow_up<W: Watch>(&mut self, action: &Action, cause: EventId, watch: &mut W) {
         match action {
             Action::Fire { server, timer } => {
                 self.fire(*server, *timer, Some(cause), watch);
             }
             Action::Resume { server } => {
-                // A lease is a promise about time: it ran out while the server stood still, and before any
-                // mail that waits the server looks at its clock.
+                // Leases that ran out during the pause must expire before the server reads its waiting
+                // messages.
                 for timer in Timer::LEASES {
                     let over = |running: Running| running.fires_us <= self.now_us;
                     if self.servers[server.slot()].timer(timer).is_some_and(over) {
@@ -418,11 +423,14 @@ impl World {
     fn crash(&mut self, id: ServerId) {
         let server = &mut self.servers[id.slot()];
         server.disk.crash(self.now_us);
-        // What waited in front of a paused server finds it down.
+
+        // Messages in a paused server's inbox arrive again, and are dropped because it is down.
         for packet in std::mem::take(&mut server.inbox) {
             self.network.put_back(packet, self.now_us);
         }
-        // What it would find on its disk, so that one can look at it; the rules come in at its restart.
+
+        // While the server is down, its node shows the disk's contents. Rules that are off take effect at the
+        // restart.
         let options = self.options.for_server();
         let node = Node::new(id, options, &server.disk.durable, Rules::ALL_ON, &mut Unobserved);
         server.forget(node);
@@ -434,6 +442,7 @@ impl World {
         draft.log_from = server.disk.durable.recover(self.rules, watch);
         let node = Node::new(id, options, &server.disk.durable, self.rules, watch);
         server.forget(node);
+
         server.up = true;
         draft.reborn = true;
         self.on_server(id, Input::Started, draft, watch);
@@ -446,6 +455,7 @@ impl World {
         self.servers.push(Server::new(node, Disk::new(self.setup.seed, id, durable)));
         let server = &mut self.servers[id.slot()];
         server.up = true;
+
         if draft.server.is_none() {
             draft.server = Some(id);
             if let Some(told) = &mut self.told {
@@ -454,24 +464,27 @@ impl World {
             }
             draft.reborn = true;
         }
+
         self.on_server(id, Input::Started, draft, watch);
     }
 
-    /// A server loses its disk. What it had promised it no longer knows, so it must not come back as
-    /// itself (D3.8): somebody new takes its place. With that rule off it comes back with an empty disk.
+    /// Destroys a server's disk. Having forgotten its votes and entries, the server must not return under the
+    /// same id (D3.8), so a new one boots. With that rule off, it restarts with an empty disk.
     fn wipe<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
         self.crash(id);
         let first = self.setup.servers;
         let itself = rules::guard(self.rules, watch, Rule::FreshIdentity, false, Some(id), None::<ServerId>);
         let server = &mut self.servers[id.slot()];
+
         if itself {
-            // It was told at its first start who the cluster is, and is told so again.
+            // An original member gets the initial configuration again.
             let known = id.number() <= first;
             let configuration = if known { Configuration::of_first(first) } else { Configuration::NOBODY };
             server.disk.replace(Durable::new(configuration));
             self.restart(id, draft, watch);
             return;
         }
+
         server.retired = true;
         if let Some(next) = ServerId::new(self.servers.len() as u8 + 1) {
             self.boot(next, draft, watch);
@@ -486,7 +499,7 @@ impl World {
         }
     }
 
-    /// The cuts that there are after an action on links.
+    /// Returns the links that are cut after the action.
     fn cuts_after(&self, action: &Action) -> Cuts {
         let mut cuts = *self.network.cuts();
         match action {
@@ -500,7 +513,8 @@ impl World {
         cuts
     }
 
-    /// The servers as a link preset sees them. A hub runs if it can; whoever has lost its disk has no place.
+    /// Chooses the leader and hubs for a link preset. Active servers are preferred as hubs, and retired ones
+    /// are left out.
     fn places(&self) -> Places {
         let leader = self.asked(None).ok();
         let here = || self.servers.iter().filter(|server| !server.retired);
@@ -510,6 +524,7 @@ impl World {
             let log = server.node.log();
             (!server.is_active(), log.last_term(), log.last_index(), id(server))
         };
+
         Places {
             servers: here().map(id).collect(),
             leader,
@@ -527,6 +542,7 @@ impl World {
         if let Some(told) = &mut self.told {
             told.old_options = Some(Box::new(old));
         }
+
         self.network.default = options.link;
         for server in &mut self.servers {
             server.node.set_options(options.for_server());
@@ -536,7 +552,7 @@ impl World {
 }
 
 impl Action {
-    /// Whether the action asks a cluster for what it is there for, and does nothing to it.
+    /// Whether the action is ordinary use of the cluster, as opposed to a fault or a change of settings.
     fn only_asks(&self) -> bool {
         matches!(self, Action::Submit { .. } | Action::Propose { .. } | Action::Snapshot { .. })
     }
@@ -553,12 +569,13 @@ impl Action {
     }
 }
 
-/// Refuses an action unless the condition holds. Storms take many actions, so the reason is worded only when needed.
+/// Refuses an action unless the condition holds. The reason is built lazily, since fuzzing checks many
+/// actions.
 fn makes_sense(held: bool, why: impl FnOnce() -> Said) -> Result<(), Refusal> {
     if held { Ok(()) } else { Err(Refusal::Nonsense { why: why() }) }
 }
 
-/// Whether a server can send that other one a heartbeat.
+/// Checks that `node` can send a heartbeat to `to`.
 fn check_heartbeat(node: &Node, to: ServerId) -> Result<(), Refusal> {
     let from = node.id();
     let why = if !node.is_leader() {
@@ -571,7 +588,7 @@ fn check_heartbeat(node: &Node, to: ServerId) -> Result<(), Refusal> {
     Err(Refusal::Nonsense { why })
 }
 
-/// The servers that a change names and that have to be there.
+/// Returns the servers that must exist for a membership change.
 fn named_by(change: &Change) -> ServerSet {
     match change {
         Change::Add(id) | Change::Learner(id) => [*id].into_iter().collect(),
@@ -589,7 +606,7 @@ fn check_texts(op: &Op) -> Result<(), Refusal> {
     Err(Refusal::Nonsense { why: say!("cannot-text-too-long", bytes = longest, most = TEXT_MAX) })
 }
 
-/// The texts of an operation.
+/// Returns the keys and values in an operation.
 fn texts(op: &Op) -> Vec<&str> {
     match op {
         Op::Get { key } | Op::Delete { key } | Op::Increment { key } => vec![key],

@@ -1,4 +1,4 @@
-//! What clients do in the world.
+//! Connects clients to the event loop: their requests, answers, timeouts and background workload.
 
 use super::{Draft, Watch, World};
 use crate::kv::Op;
@@ -10,14 +10,14 @@ use crate::sim::names::{ClientId, Endpoint};
 use crate::sim::workload::Workload;
 
 impl World {
-    /// One client, if it is there.
+    /// Looks up a client.
     #[must_use]
     pub fn client(&self, id: ClientId) -> Option<&Client> {
         self.clients.iter().find(|client| client.id == id)
     }
 
-    /// The client that can send a request to a server at once while the person's own waits for another server, such as one on the
-    /// other side of a partition.
+    /// Returns an idle client that can send to `to` at once, if the user's client is waiting for another
+    /// server, such as one across a partition.
     #[must_use]
     pub fn stand_in(&self, to: ServerId) -> Option<ClientId> {
         let (own, second) = (self.client(ClientId::PERSON)?, self.client(ClientId::SECOND)?);
@@ -28,6 +28,7 @@ impl World {
         let client = &mut self.clients[slot];
         let Some(call) = &mut client.call else { return };
         draft.client = Some(client.id);
+
         if call.attempts == 0 {
             call.session = self.options.sessions && call.mode == ReadMode::Log;
         }
@@ -36,6 +37,7 @@ impl World {
         call.attempts += 1;
         call.cause = draft.id;
         call.wake_us = self.now_us + self.options.client_timeout_us;
+
         let link = (Endpoint::Client(client.id), Endpoint::Server(client.target));
         let op =
             if call.opening { Op::Register { life: self.options.session_life } } else { call.op.clone() };
@@ -63,7 +65,7 @@ impl World {
         self.go_on(slot, next, draft);
     }
 
-    /// How long a client goes on asking for one thing.
+    /// Returns how long a client retries a request before it gives up.
     fn patience_us(&self) -> u64 {
         u64::from(self.options.client_attempts) * self.options.client_timeout_us
     }
@@ -90,18 +92,20 @@ impl World {
         let call = self.clients[slot].call.as_ref()?;
         let (client, serial, timed_out) = (self.clients[slot].id, call.serial, call.asked);
         let causes = [Some(call.cause), None];
+
         let mut draft = self.begin(None, causes, || What::Woke { client, serial, timed_out }, watch);
         let next = self.clients[slot].wake(self.servers.len() as u8, self.now_us, most_us);
         self.go_on(slot, next, &mut draft);
         Some(self.close(&draft, watch))
     }
 
-    /// The background client asks for something new; if it is still busy, it lets this time pass.
+    /// Starts a background client's next request. A busy client skips its turn.
     pub(super) fn tick<W: Watch>(&mut self, slot: usize, watch: &mut W) -> EventId {
         let client = self.clients[slot].id;
         let mut draft = self.begin(None, [None; 2], || What::Ticked { client }, watch);
         let every_us = self.workload.map_or(self.options.workload_every_us, |workload| workload.every_us);
         self.clients[slot].tick_us = (every_us > 0).then(|| self.now_us + every_us);
+
         if self.clients[slot].call.is_none() {
             let wish = self.background_wish(slot);
             let client = &mut self.clients[slot];
@@ -109,11 +113,12 @@ impl World {
             client.begin(self.now_us, draft.id);
             self.ask(slot, &mut draft);
         }
+
         self.agenda.put_clients(&self.clients);
         self.close(&draft, watch)
     }
 
-    /// What a background client asks next.
+    /// Returns a background client's next request.
     fn background_wish(&self, slot: usize) -> Wish {
         let client = &self.clients[slot];
         let n = client.serial + 1;
@@ -121,6 +126,7 @@ impl World {
             let op = Op::Put { key: format!("k{}", n % 5), value: n.to_string() };
             return Wish { op, to: None, mode: ReadMode::Log };
         };
+
         let op = workload.op(self.setup.seed, client.id, n);
         let reads = matches!(op, Op::Get { .. });
         let mode = if reads { workload.mode.unwrap_or(self.options.reads) } else { ReadMode::Log };
@@ -128,17 +134,19 @@ impl World {
         Wish { op, to, mode }
     }
 
-    /// Other background clients from now on, in turn. What one has under way it still waits for.
+    /// Replaces the background workload, and staggers the clients' turns. Requests in progress continue.
     pub(super) fn set_workload(&mut self, workload: &Workload) {
         let Workload { clients, every_us, .. } = *workload;
         while self.clients.len() <= usize::from(clients) {
             let id = ClientId(self.clients.len() as u8 + 1);
             self.clients.push(Client::new(id, self.clients[0].target));
         }
+
         for (nth, client) in (1..).zip(&mut self.clients[1..]) {
             let asks = nth <= u64::from(clients);
             client.tick_us = asks.then(|| self.now_us + every_us * nth / u64::from(clients));
         }
+
         self.workload = (clients > 0).then_some(*workload);
         self.schedule_workload();
     }

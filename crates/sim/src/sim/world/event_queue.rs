@@ -1,16 +1,15 @@
-//! What happens next: one number for each thing that is due, and the first of those that servers and clients do by
-//! themselves.
+//! Finds the earliest pending event of the servers and clients.
 
 use crate::raft::MAX_SERVERS;
 use crate::sim::client::Client;
 use crate::sim::server::Server;
 
-/// Something that is going to happen, and when, as one number: the smaller one comes first. At one instant that is
-/// the order that [`World::step`](super::World::step) states.
+/// A pending event's time, kind and slot, packed so that integer order is the order of
+/// [`World::step`](super::World::step).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Due(u64);
 
-/// What can be due, in the order of one instant.
+/// The kinds of pending event, in the order in which they run at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Write,
@@ -21,12 +20,12 @@ pub(super) enum Kind {
 }
 
 impl Due {
-    /// The bits that tell things of one kind apart.
+    /// The number of bits for the server's or client's slot.
     const WHICH_BITS: u32 = 4;
     const BITS: u32 = 3 + Due::WHICH_BITS;
     const NEVER: Due = Due(u64::MAX);
 
-    /// Number `which` of its kind is due then. A time that never comes is [`u64::MAX`].
+    /// Packs an event for slot `which`. An `at_us` of [`u64::MAX`] means never.
     pub(super) fn new(at_us: u64, kind: Kind, which: usize) -> Due {
         let at_us = at_us.min(u64::MAX >> Due::BITS);
         Due(at_us << Due::BITS | (kind as u64) << Due::WHICH_BITS | which as u64)
@@ -52,21 +51,21 @@ impl Due {
         (kind, code % (1 << Due::WHICH_BITS))
     }
 
-    /// The same, but not before then.
+    /// Postpones the event to `us`, if it is earlier.
     pub(super) fn not_before(self, us: u64) -> Due {
         self.max(Due((us << Due::BITS) | (self.0 % (1 << Due::BITS))))
     }
 }
 
-/// What servers and clients do next. It follows from them, but is asked for before every event, and most events
+/// Caches the next event of each server and of the clients. It is read before every event, and most events
 /// change little of it.
 #[derive(Clone, Debug)]
 pub(super) struct Agenda {
-    /// By server: the first of what it does by itself.
+    /// Each server's next write or timeout.
     servers: [Due; MAX_SERVERS as usize],
-    /// The first of these.
+    /// The minimum of `servers`.
     first: Due,
-    /// What a client does next.
+    /// The earliest event of any client.
     clients: Due,
 }
 
@@ -75,18 +74,18 @@ impl Agenda {
         Agenda { servers: [Due::NEVER; MAX_SERVERS as usize], first: Due::NEVER, clients: Due::NEVER }
     }
 
-    /// What servers or clients do first.
+    /// Returns the earliest event of any server or client.
     #[inline]
     pub(super) fn first(&self) -> Due {
         self.first.min(self.clients)
     }
 
-    /// What clients do first.
+    /// Returns the earliest event of any client.
     pub(super) fn clients(&self) -> Due {
         self.clients
     }
 
-    /// Notes what a server does next.
+    /// Recomputes a server's next event.
     #[inline]
     pub(super) fn put(&mut self, slot: usize, server: &Server) {
         let next = write_of((slot, server)).min(timer_of((slot, server)));
@@ -102,13 +101,13 @@ impl Agenda {
         self.servers.iter().fold(Due::NEVER, |first, next| first.min(*next))
     }
 
-    /// Notes what clients do next.
+    /// Recomputes the clients' next event.
     #[inline(never)]
     pub(super) fn put_clients(&mut self, clients: &[Client]) {
         self.clients = first_of(clients);
     }
 
-    /// Whether it says of these what they do.
+    /// Whether the cache agrees with the servers and clients.
     pub(super) fn is_of(&self, servers: &[Server], clients: &[Client]) -> bool {
         self.first == first_write(servers).min(first_timer(servers)) && self.clients == first_of(clients)
     }
@@ -138,7 +137,7 @@ pub(super) fn first_timer(servers: &[Server]) -> Due {
     servers.iter().enumerate().map(timer_of).min().unwrap_or(Due::NEVER)
 }
 
-/// The first that a client does: it stops waiting, or asks for something new.
+/// Returns the earliest timeout or background request of any client.
 fn first_of(clients: &[Client]) -> Due {
     let due = |(slot, client): (usize, &Client)| {
         let wake_us = client.call.as_ref().map_or(u64::MAX, |call| call.wake_us);

@@ -1,4 +1,5 @@
-//! Guests: servers whose code is not ours. The world asks them what they do, and shows it in a node.
+//! The interface to guests: servers that run somebody else's code. The world passes them inputs, and copies
+//! their reported state into a node.
 
 use super::World;
 use crate::raft::{Effect, HardState, Index, Input, RoleName, ServerId, ServerSet, Suffix};
@@ -6,9 +7,9 @@ use crate::sim::event::{Event, EventId};
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
-/// Whoever answers for the guests of a world. The bounds are those that users of [`World`] rely on.
+/// Executes the steps of a world's guests. The bounds preserve the auto traits of [`World`].
 pub trait Guests: Debug + Send + Sync + RefUnwindSafe {
-    /// What a guest does with an input. Without an answer, the server is paused.
+    /// Feeds an input to a guest. If this returns `None`, the world pauses that server.
     fn step(&self, call: &Call) -> Option<Report>;
 }
 
@@ -19,28 +20,28 @@ pub struct Call<'a> {
     pub world: &'a World,
     /// The guest.
     pub server: ServerId,
-    /// What happens to it.
+    /// The input to handle.
     pub input: &'a Input,
     /// The number of the event.
     pub id: EventId,
-    /// The event so far, if somebody watches.
+    /// The event being built, if the observer wants events.
     pub event: Option<&'a Event>,
 }
 
-/// A guest's state after a step, and what it wants done.
+/// A guest's state after a step, and the step's effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// Its role.
+    /// The guest's role.
     pub role: RoleName,
-    /// Its term and vote.
+    /// currentTerm and votedFor.
     pub hard: HardState,
-    /// Whom it takes for the leader.
+    /// The leader, as far as the guest knows.
     pub leader: Option<ServerId>,
-    /// Whose votes have reached it as a candidate.
+    /// The votes that the guest has received as a candidate.
     pub granted: ServerSet,
-    /// Its commitIndex.
+    /// commitIndex.
     pub commit: Index,
-    /// The end of its log, if that has changed.
+    /// The changed suffix of the log, if any.
     pub log: Option<Suffix>,
     /// A leader's nextIndex and matchIndex for each server, S1 first.
     pub progress: Vec<(Index, Index)>,

@@ -1,4 +1,5 @@
-//! A server's state machine and the clients' requests to it: what Raft leaves to whoever uses it.
+//! The application around a Raft node: it accepts client requests, applies committed entries to the store,
+//! and takes and restores snapshots.
 
 use super::{Draft, Watch, World};
 use crate::kv::{Applied, Command, Op, Store};
@@ -10,8 +11,8 @@ use crate::sim::server::Read;
 use std::sync::Arc;
 
 impl World {
-    /// A client's request has come to a server: a read past the log, or a command for it. A leader that
-    /// hands its leadership over keeps commands until that is over (D3.10).
+    /// Handles a client's request: a read that bypasses the log, or a command to append. During a leadership
+    /// transfer, commands are held back (D3.10).
     pub(super) fn receive_request<W: Watch>(
         &mut self,
         id: ServerId,
@@ -47,13 +48,14 @@ impl World {
         draft.request = None;
     }
 
-    /// What was kept while leadership was handed over is taken up again: by a leader that still leads, or
-    /// to tell the clients who does.
+    /// Proposes the commands held back during a leadership transfer, once it is over. A server that is no
+    /// longer the leader redirects their clients.
     pub(super) fn go_on_with_held<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
         let server = &mut self.servers[id.slot()];
         if server.held.is_empty() || server.node.transferring().is_some() {
             return;
         }
+
         for (client, command) in std::mem::take(&mut server.held) {
             self.propose(id, client, &command, draft, watch);
         }
@@ -65,6 +67,7 @@ impl World {
             let server = &mut self.servers[id.slot()];
             let index = server.applied.next();
             server.applied = index;
+
             let Some(Entry { term, payload }) = server.node.log().get(index) else { continue };
             let term = *term;
             let output = match payload {
@@ -79,6 +82,7 @@ impl World {
                 }),
                 Payload::Noop | Payload::Configuration(_) => None,
             };
+
             if let Some(request) = server.requests.remove(&index) {
                 let answer = match output {
                     Some(output) if request.term == term => Answer::Done(output),
@@ -96,14 +100,15 @@ impl World {
         self.on_server(id, Input::SnapshotTaken(index, data), draft, watch);
     }
 
-    /// A leader's snapshot takes the place of the state machine. What became of requests that it covers
-    /// is not known here: their clients ask again.
+    /// Replaces the state machine with a leader's snapshot. The results of requests that it covers are
+    /// unknown here, so their clients time out and retry.
     pub(super) fn restore<W: Watch>(&mut self, id: ServerId, snapshot: &Snapshot, watch: &mut W) {
         let store = Store::decode(&snapshot.data).unwrap_or_default();
         let sessions = store.sessions().len() as u32;
         let server = &mut self.servers[id.slot()];
         let kept = rules::choose(self.rules, watch, Rule::SnapshotCarriesSessions, sessions, 0);
         server.store = if kept == sessions { store } else { store.without_sessions() };
+
         server.applied = snapshot.index;
         server.requests.begin_at(&snapshot.index.next());
     }
@@ -124,7 +129,7 @@ impl World {
     }
 }
 
-/// The command that these bytes stand for, if it is not known from the last time.
+/// Decodes a command, with `last` as a cache of one entry.
 fn decode<'a>(last: &'a mut Option<(Arc<[u8]>, Arc<Command>)>, bytes: &Arc<[u8]>) -> Option<&'a Command> {
     if last.as_ref().is_none_or(|(known, _)| !Arc::ptr_eq(known, bytes)) {
         *last = Some((Arc::clone(bytes), Arc::new(Command::decode(bytes)?)));
@@ -132,11 +137,12 @@ fn decode<'a>(last: &'a mut Option<(Arc<[u8]>, Arc<Command>)>, bytes: &Arc<[u8]>
     last.as_ref().map(|(_, command)| &**command)
 }
 
-/// Whether a command is applied by its session, so that it takes effect once (D6.3).
+/// Whether a command is checked against its session, so that it takes effect at most once (D6.3).
 fn is_once<W: Watch>(store: &Store, command: &Command, rules: rules::Rules, watch: &mut W) -> bool {
     if !command.session {
         return false;
     }
+
     let session = store.sessions().get(&command.client);
     let fresh = session.is_some_and(|session| !session.ended && session.serial < command.serial);
     let known = session.map_or(0, |session| session.serial);

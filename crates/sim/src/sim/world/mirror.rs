@@ -1,4 +1,5 @@
-//! A step of a guest. Its report may come from a file, so nothing in it is trusted.
+//! Runs a guest's step, and copies the result into its node. The result may come from a file, so it is
+//! validated first.
 
 use super::guest::{Call, Guests, Report};
 use super::{Draft, Watch, World};
@@ -11,7 +12,7 @@ use crate::sim::Event;
 use std::sync::Arc;
 
 impl World {
-    /// Hands these servers to guests. They have to be down: a guest begins with a restart.
+    /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
     #[doc(hidden)]
     pub fn seat(&mut self, seats: ServerSet, guests: Arc<dyn Guests>) {
         (self.seats, self.guests) = (seats, Some(guests));
@@ -38,10 +39,10 @@ impl World {
         self.is_black_box
     }
 
-    /// Whether our code can say what all servers would do next.
+    /// Checks that all servers run our own Raft, so that their next steps can be predicted.
     ///
     /// # Errors
-    /// That some are guests.
+    /// If any server is a guest.
     #[doc(hidden)]
     pub fn check_own_code(&self) -> Result<(), Said> {
         if self.seats.is_empty() { Ok(()) } else { Err(say!("cannot-without-own-code")) }
@@ -61,12 +62,15 @@ impl World {
         if let Some(told) = &mut self.told {
             told.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
         }
+
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
             self.servers[id.slot()].paused = true;
             return self.plan(id.slot());
         };
+
         draft.log_from = report.log.as_ref().map(|suffix| suffix.from);
         self.mirror(id, &report);
+
         if let Input::Proposed(payloads) = input {
             self.carry_out(id, fate_of_command(id, payloads, &report), draft, watch);
         }
@@ -88,6 +92,7 @@ impl World {
             }
         };
         let Some(last) = end_after(server.node.log().last_index(), &report.log) else { return false };
+
         let mut saved = server.disk.durable.log.last_index();
         let is_possible = |effect: &Effect| match effect {
             Effect::Persist(write) => end_after(saved, &write.log).map(|end| saved = end).is_some(),
@@ -96,6 +101,7 @@ impl World {
             Effect::Apply(index) => *index <= last,
             _ => true,
         };
+
         server.node.snapshot().is_none()
             && [report.leader, report.hard.voted_for].into_iter().flatten().all(exists)
             && report.effects.iter().all(is_possible)
@@ -111,11 +117,13 @@ impl World {
                 _ => {}
             }
         }
+
         let mut log = server.node.log().clone();
         if let Some(suffix) = &report.log {
             log.truncate_after(suffix.from.prev());
             log.extend(&suffix.entries);
         }
+
         let role = role(report, &log);
         server.node.mirror(report.hard, role, log, report.commit, applied, &server.disk.durable.log);
     }
@@ -140,7 +148,8 @@ fn role(report: &Report, log: &Log) -> Role {
     }
 }
 
-/// A command that is not appended counts as refused.
+/// Infers from a guest's log whether it accepted a proposal. A command that it did not append counts as
+/// refused.
 fn fate_of_command(id: ServerId, payloads: &[Payload], report: &Report) -> Effect {
     let appended = report.log.as_ref().and_then(|Suffix { from, entries }| {
         let at = entries.iter().rposition(|entry| payloads.contains(&entry.payload))?;

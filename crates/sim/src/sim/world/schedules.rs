@@ -1,4 +1,4 @@
-//! What the world does by itself because a schedule is in force.
+//! Runs fault schedules: picks each fault's target, injects it, and undoes it later.
 
 use super::{Watch, World};
 use crate::i18n::{Said, say};
@@ -12,11 +12,11 @@ use crate::sim::rng::{Purpose, draw, within};
 use crate::sim::schedule::{Due, Ending, Schedule};
 use crate::sim::server::Server;
 
-/// How often a schedule can do something at most, in microseconds: each millisecond.
+/// The shortest period of a schedule, in microseconds.
 const EVERY_US_MIN: u64 = 1000;
 
 impl World {
-    /// Whether a schedule can be set so, or ended.
+    /// Validates an action that sets or ends a schedule.
     pub(super) fn check_schedule(
         &self,
         fault: Fault,
@@ -54,7 +54,7 @@ impl World {
         self.schedules.begin(Schedule { fault, every_us, for_us, next_us, done: 0, cause });
     }
 
-    /// Does what is due.
+    /// Carries out the next due injection or recovery.
     pub(super) fn do_scheduled<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
         match self.schedules.take_due(self.now_us)? {
             Due::Ending(Ending { action, cause, .. }) => {
@@ -64,8 +64,8 @@ impl World {
         }
     }
 
-    /// A schedule does what it is for. Where there is nothing to do it to, the event says of the schedule
-    /// itself that nothing came of it.
+    /// Injects a schedule's fault. If there is no target, the event shows the schedule's own action as
+    /// refused.
     fn bring_about<W: Watch>(&mut self, schedule: &Schedule, watch: &mut W) -> EventId {
         let action = match self.drawn(schedule) {
             Ok(action) => action,
@@ -75,6 +75,7 @@ impl World {
                 return self.close(&draft, watch);
             }
         };
+
         let (id, done) = self.act_because(&action, Some(schedule.cause), watch);
         let undo = undo(&action).filter(|_| done.is_ok());
         if let Some((for_us, action)) = schedule.for_us.zip(undo) {
@@ -84,7 +85,7 @@ impl World {
         id
     }
 
-    /// What a schedule does this time.
+    /// Samples the action for a schedule's next injection.
     fn drawn(&self, schedule: &Schedule) -> Result<Action, Refusal> {
         let nothing = |why: Said| Refusal::Nonsense { why };
         let nobody = || nothing(say!("cannot-no-server-runs"));
@@ -99,6 +100,7 @@ impl World {
         let those = |which: fn(&&Server) -> bool| -> Vec<ServerId> {
             self.servers.iter().filter(which).map(|server| server.node.id()).collect()
         };
+
         match schedule.fault {
             Fault::Crash => {
                 let server = one_of(those(|server| server.up)).ok_or_else(nobody)?;
@@ -146,7 +148,7 @@ impl World {
         }
     }
 
-    /// What was to end by itself and has ended meanwhile is not ended again.
+    /// Cancels the planned recoveries of faults that another action has already ended.
     pub(super) fn forget_endings(&mut self) {
         if self.schedules.endings().is_empty() {
             return;
@@ -157,7 +159,7 @@ impl World {
     }
 }
 
-/// What ends a fault.
+/// Returns the action that undoes a fault.
 fn undo(action: &Action) -> Option<Action> {
     match *action {
         Action::Crash { server } => Some(Action::Restart { server }),

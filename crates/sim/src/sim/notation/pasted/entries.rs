@@ -1,4 +1,4 @@
-//! Rewrites the entries of each row as the shorthand has them: terms and nothing else.
+//! Rewrites each pasted log as a plain list of terms, which the shorthand parser can read.
 
 use super::super::spelling::EMPTY;
 use super::super::{read_number, read_terms, write_terms};
@@ -10,7 +10,8 @@ use crate::raft::Term;
 /// What tables and slides put into a cell without an entry.
 const GAPS: [&str; 7] = [GAP, "__", "-", "–", "—", ".", "∅"];
 
-/// Returns the index of the first entry. `heading` is where a row of indexes begins.
+/// Rewrites the log of each row, and returns the index of the first entry. `heading` is the first number in
+/// the header row of indexes, if there is one.
 pub(super) fn rewrite(
     rows: &mut [ServerRow],
     heading: Option<u64>,
@@ -24,9 +25,11 @@ pub(super) fn rewrite(
     if logs.iter().any(has_fields) {
         return rewrite_fields(rows, &logs, heading, notes);
     }
+
     let lists: Vec<Vec<String>> = rows.iter().map(|row| list(&row.log)).collect();
     let numbers = |list: &Vec<String>| list.iter().filter_map(|word| read_number(word)).collect::<Vec<_>>();
     let spaced: Vec<u64> = lists.iter().map(numbers).filter(|log| log.len() > 1).flatten().collect();
+
     for (row, mut list) in rows.iter_mut().zip(lists) {
         let is_gap = |word: &String| GAPS.contains(&word.as_str());
         while list.last().is_some_and(is_gap) {
@@ -40,12 +43,14 @@ pub(super) fn rewrite(
             let index = heading.unwrap_or(1) + at as u64;
             return Err(say!("error-state-gap", server = row.label.as_str(), index));
         }
+
         let is_single = numbers(&list).len() == 1;
         if let Some(word) =
             list.iter_mut().find(|word| is_single && word.len() > 1 && read_number(word).is_some())
         {
             disambiguate(word, &spaced, &row.label, notes);
         }
+
         // Brackets around one number are a snapshot, unless other logs are lists.
         let is_snapshot = row.log.contains('[')
             && (spaced.is_empty() && is_single
@@ -77,7 +82,8 @@ fn list(log: &str) -> Vec<String> {
     words
 }
 
-/// Beside logs with spaces between their terms, `12` may be one entry or two. It is one if that term is near the others.
+/// Decides whether a lone `12` is one entry or two, when other logs have spaces between their terms. It is
+/// one entry if that term is near the other logs' terms.
 fn disambiguate(word: &mut String, spaced: &[u64], server: &str, notes: &mut Vec<Said>) {
     let (Some(number), Some(highest)) = (read_number(word), spaced.iter().max()) else { return };
     let is_log = read_terms(word).is_some_and(|terms| terms.is_sorted());
@@ -93,16 +99,17 @@ fn disambiguate(word: &mut String, spaced: &[u64], server: &str, notes: &mut Vec
 
 /// An entry that is written with more than its term: `[2,1]`, `t1`, `1:x=3`.
 struct EntryFields {
-    /// The numbers that are named as the term and as the index.
+    /// The number labelled as the term, as in `t2`.
     term: Option<u64>,
     index: Option<u64>,
-    /// The others that stand alone.
+    /// The numbers without a label.
     numbers: Vec<u64>,
     is_compound: bool,
     text: String,
 }
 
-/// The innermost brackets, if no number stands outside them; else the words.
+/// Splits a log into entries: its innermost bracket groups if no number is outside them, and otherwise its
+/// words.
 fn entries(log: &str) -> Vec<EntryFields> {
     let mut log = log.to_lowercase().replace("<-", "=").replace("->", " ");
     for (long, short) in [("term", "t"), ("index", "i"), ("idx", "i")] {
@@ -110,6 +117,7 @@ fn entries(log: &str) -> Vec<EntryFields> {
             log = log.replace(&format!("{long}{sign}"), short);
         }
     }
+
     let log = with_indexes_in_brackets(&log);
     let (mut groups, mut outside) = (Vec::new(), String::new());
     for piece in log.split_inclusive([')', ']', '}', '>']) {
@@ -118,6 +126,7 @@ fn entries(log: &str) -> Vec<EntryFields> {
         outside.push(' ');
         groups.extend(open.map(|at| &piece[at + 1..piece.len() - 1]));
     }
+
     let is_one_list = matches!(groups[..], [one] if one.matches(':').count() > 1 || one.matches('.').count() > 1
         || one.split([',', ' ']).filter(|word| super::facts::is_entry_term(word)).count() > 1);
     let text = if is_one_list { groups[0] } else { &outside };
@@ -128,6 +137,7 @@ fn entries(log: &str) -> Vec<EntryFields> {
             .map(|it| fields(it, true))
             .collect();
     }
+
     let words = text.split([' ', ',', '[', ']']).filter(|word| word.contains(|it: char| it.is_ascii_digit()));
     // A command in brackets after each term makes the entries compound, too.
     let has_commands = groups.iter().filter(|group| group.contains(char::is_alphabetic)).count() > 1;
@@ -165,13 +175,14 @@ fn rewrite_fields(
     heading: Option<u64>,
     notes: &mut Vec<Said>,
 ) -> Result<u64, Said> {
-    // Where a column of numbers begins, if it counts up in every log.
+    // Finds the first value of a column that counts up in every log, and so may hold the indexes.
     let start_of = |column: &dyn Fn(&EntryFields) -> Option<u64>| {
         let first = column(logs.iter().flatten().next()?)?;
         let counts_up =
             |log: &Vec<EntryFields>| (first..).zip(log).all(|(index, it)| column(it) == Some(index));
         logs.iter().all(counts_up).then_some(first)
     };
+
     let [left, right] = [0, 1].map(|at| start_of(&|entry| entry.numbers.get(at).copied()));
     let pair = logs.iter().flatten().find(|entry| entry.term.is_none() && entry.numbers.len() > 1);
     let (column, first_index) = match (pair, left, right) {
@@ -187,6 +198,7 @@ fn rewrite_fields(
     if pair.is_some() && left != right {
         notes.push(say!("state-pairs", index_first = column == 1));
     }
+
     for (row, log) in rows.iter_mut().zip(logs) {
         let indexes = (first_index.or(heading).unwrap_or(1)..).zip(log);
         if let Some((index, _)) =
@@ -194,6 +206,7 @@ fn rewrite_fields(
         {
             return Err(say!("error-state-gap", server = row.label.as_str(), index));
         }
+
         let term = |entry: &EntryFields| {
             let term = entry.term.or(entry.numbers.get(column).copied()).filter(|term| *term > 0);
             term.map(Term)

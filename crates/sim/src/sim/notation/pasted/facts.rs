@@ -1,13 +1,13 @@
-//! A server's role, term and commitIndex in words: `leader, term 3`, `commitIndex=2`.
+//! Parses a server's role, term and commitIndex from phrases such as `leader, term 3` or `commitIndex=2`.
 
 use super::super::read_number;
 use super::super::server_pattern::ServerPattern;
 use crate::raft::{Index, RoleName, Term};
 
-/// What was said of a server beside its log.
+/// The role, term and commitIndex that the text gives for a server.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ServerFacts {
-    /// `Some(None)` if it has crashed.
+    /// `Some(None)` if the server has crashed.
     role: Option<Option<RoleName>>,
     term: Option<Term>,
     commit: Option<Index>,
@@ -15,7 +15,7 @@ pub(super) struct ServerFacts {
 
 const TERM: [&str; 5] = ["term", "currentterm", "curterm", "任期", "当前任期"];
 const COMMIT: [&str; 3] = ["commit", "commitindex", "committed"];
-/// Fields of Figure 2 that no answer looks at.
+/// Fields of Figure 2 that are recognised, but not used.
 const UNUSED: [&str; 3] = ["votedfor", "voted", "lastapplied"];
 const FIELDS: [&str; 5] = ["role", "state", "status", "current", "角色"];
 const FILLERS: [&str; 13] =
@@ -41,12 +41,12 @@ pub(super) fn is_field(word: &str) -> bool {
     is_among(word, &[&TERM, &COMMIT, &UNUSED, &FIELDS])
 }
 
-/// Whether a word can be part of the facts, and so is no part of a name.
+/// Whether a word belongs to the description of a role, term or commitIndex, and so is not part of a name.
 pub(super) fn is_keyword(word: &str) -> bool {
     is_field(word) || is_among(word, &[&FILLERS]) || role(word).is_some()
 }
 
-/// `t2` or `term2`.
+/// Whether a word has the form `t2` or `term2`.
 pub(super) fn is_entry_term(word: &str) -> bool {
     let (letters, digits) = split_digits(word);
     is_among(letters, &[&["t", "term"]]) && !digits.is_empty()
@@ -67,7 +67,7 @@ fn split_digits(word: &str) -> (&str, &str) {
 }
 
 impl ServerFacts {
-    /// Takes in each part of a list that is understood whole. The others go to `ignored`.
+    /// Parses each part of a comma-separated list. Parts with unknown words go to `ignored`.
     pub(super) fn read_list(&mut self, list: &str, ignored: &mut Vec<String>) {
         for part in list.split([',', ';']).map(str::trim).filter(|part| !part.is_empty()) {
             match self.with(part) {
@@ -77,7 +77,7 @@ impl ServerFacts {
         }
     }
 
-    /// These facts and those in the text, unless it has other words too.
+    /// Returns these facts plus those in `text`, or `None` if `text` has unknown words.
     pub(super) fn with(mut self, text: &str) -> Option<ServerFacts> {
         let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').map(split_digits);
         let words = words.flat_map(|(letters, digits)| [letters, digits]).filter(|word| !word.is_empty());

@@ -4,7 +4,7 @@ use super::super::read_number;
 use super::facts;
 use super::table::{self, first_word};
 
-/// The words of a heading over the indexes.
+/// The words that may label a header row of log indexes.
 const INDEX_WORDS: [&str; 22] = [
     "index",
     "indexes",
@@ -29,14 +29,14 @@ const INDEX_WORDS: [&str; 22] = [
     "日志索引",
     "节点",
 ];
-/// What begins a remark.
+/// The symbols that introduce a trailing remark.
 const REMARK_SIGNS: [&str; 12] = ["<-", "<=", "←", "⬅", " //", " #", " -- ", "—", " - ", " – ", "->", "→"];
 
-/// The rows of a text.
+/// A pasted text, split into one row for each server.
 pub(super) struct Layout {
     /// The text of each server, and the remark after it.
     pub(super) rows: Vec<(String, String)>,
-    /// Where a row of indexes begins, if there is one.
+    /// The first number in the header row of indexes, if there is one.
     pub(super) first_index: Option<u64>,
     pub(super) ignored: Vec<String>,
 }
@@ -44,6 +44,7 @@ pub(super) struct Layout {
 pub(super) fn split(text: &str) -> Layout {
     let plain = plain(text);
     let lines = table::flatten(plain.lines().filter(|line| !is_decoration(line)).collect());
+
     let mut layout = Layout { rows: Vec::new(), first_index: None, ignored: Vec::new() };
     let mut heading = "";
     for (number, line) in lines.iter().enumerate() {
@@ -73,7 +74,7 @@ pub(super) fn split(text: &str) -> Layout {
     layout
 }
 
-/// The text with ASCII for the signs that word processors, Markdown and Chinese keyboards put in.
+/// Converts the punctuation of word processors and Chinese keyboards to ASCII, and strips Markdown.
 fn plain(text: &str) -> String {
     let ascii = |letter: char| match letter {
         '\r' => '\n',
@@ -91,12 +92,13 @@ fn plain(text: &str) -> String {
         _ if letter.is_whitespace() => ' ',
         _ => letter,
     };
+
     let lines = text.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("```"));
     let letters = lines.flat_map(str::chars).filter(|letter| !"\u{feff}\u{200b}`$\"“”".contains(*letter));
     letters.map(ascii).collect::<String>().replace("**", "")
 }
 
-/// A rule of a table or a box, or an empty line.
+/// Whether a line is empty or only a table border.
 fn is_decoration(line: &str) -> bool {
     !line.contains(char::is_alphanumeric)
 }
@@ -109,7 +111,8 @@ fn without_bullet(line: &str) -> &str {
     if is_numbered || is_sign { rest.trim_start() } else { line.trim_start_matches('•') }
 }
 
-/// A remark begins with a sign and then a word. Before a number, an arrow or a dash only separates entries.
+/// Splits off a trailing remark, which begins with a symbol and a word. Before a number, an arrow or a dash
+/// only separates entries.
 fn split_remark(line: &str) -> (&str, &str) {
     let after = |at: usize| line[at..].trim_start_matches(|sign: char| " <=-←⬅/#—–>→".contains(sign));
     let is_remark = |at: &usize| {
@@ -119,8 +122,9 @@ fn split_remark(line: &str) -> (&str, &str) {
             && !after(*at).contains(['/', ';'])
             && !facts::is_entry_term(first_word(after(*at)))
     };
+
     let signs = REMARK_SIGNS.iter().flat_map(|sign| line.match_indices(sign).map(|(at, _)| at));
-    // So do a few words after a wide gap.
+    // A few words after a wide gap are a remark too.
     let is_words =
         |at: &usize| !line[*at..].contains([':', '[']) && line[*at..].split_whitespace().count() > 2;
     let gap = line.find("]   ").map(|at| at + 1).filter(is_words);
@@ -132,7 +136,7 @@ pub(super) fn depth(text: &str) -> usize {
     text.matches(['(', '[', '{']).count().saturating_sub(text.matches([')', ']', '}']).count())
 }
 
-/// A sentence or a title, in which there is no log.
+/// Whether a line is a sentence or a title, and so holds no log.
 fn is_prose(line: &str) -> bool {
     let words: Vec<&str> = line.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
     let is_number = |word: &str| read_number(word).is_some();
@@ -146,11 +150,13 @@ fn is_prose(line: &str) -> bool {
     is_commands || is_sentence || words.iter().all(is_title) && line.ends_with(':')
 }
 
-/// Where the numbers of a row begin, if it is a row of indexes: they count up, under a word such as "index" or above all servers.
+/// Returns the first number of a header row of indexes. A line is one if its numbers count up, and it is
+/// labelled "index" or precedes all servers.
 fn first_index(line: &str, layout: &Layout, is_last: bool) -> Option<u64> {
     let words = line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let (numbers, names): (Vec<&str>, Vec<&str>) = words.partition(|word| read_number(word).is_some());
     let names: Vec<String> = names.iter().map(|name| name.to_lowercase()).collect();
+
     let says_index = names.iter().any(|name| name.contains("ind") || name == "idx" || name.contains("索引"));
     let is_above = layout.rows.is_empty() && !is_last;
     // "Server 1: 2 3" is a server, and "Server | 1 | 2" a heading.
@@ -160,6 +166,7 @@ fn first_index(line: &str, layout: &Layout, is_last: bool) -> Option<u64> {
         names.iter().any(|name| ["server", "node"].contains(&name.as_str())) && !line.contains(':');
     let is_heading = names.iter().all(|name| INDEX_WORDS.contains(&name.as_str()))
         && (says_index || is_above && !is_named && !is_server);
+
     let numbers: Vec<u64> = match numbers[..] {
         [digits] if "123456789".starts_with(digits) => vec![1],
         _ => numbers.into_iter().filter_map(read_number).collect(),
@@ -168,13 +175,14 @@ fn first_index(line: &str, layout: &Layout, is_last: bool) -> Option<u64> {
     numbers.first().copied().filter(|_| is_heading && counts_up)
 }
 
-/// What a line adds to the server above it, if it has no name of its own.
+/// Returns the text that `line` adds to the previous server, or `None` if it begins a new server.
 fn continuation<'a>(line: &'a str, above: &str) -> Option<&'a str> {
     let word = first_word(line);
     let rest = line.trim_start()[word.len()..].trim_start_matches([':', '=', ' ']);
     let is_list = rest.split([' ', ',']).filter(|it| read_number(it).is_some()).count() > 1;
     let is_log = line.starts_with('[') && !line[1..].starts_with(char::is_alphabetic)
         || read_number(word).is_some() && !line.contains(':') && above.ends_with(':');
+
     match word.to_lowercase().as_str() {
         "term" | "terms" if is_list => Some(rest),
         "log" | "logs" | "entries" if !rest.starts_with(char::is_alphabetic) => Some(rest),
@@ -182,7 +190,7 @@ fn continuation<'a>(line: &'a str, above: &str) -> Option<&'a str> {
     }
 }
 
-/// The servers on one line. A comma ends one if a name follows it.
+/// Splits a line into servers. A comma separates servers only if a name follows it.
 fn parts(line: &str) -> Vec<&str> {
     let is_name = |rest: &str| {
         let (rest, word) = (rest.trim_start(), first_word(rest));
@@ -190,6 +198,7 @@ fn parts(line: &str) -> Vec<&str> {
         let word = if is_bracketed { first_word(&rest[1..]) } else { word };
         word.starts_with(char::is_alphabetic) && !facts::continues_row(word, rest)
     };
+
     let mut open = 0_usize;
     let mut parts = Vec::new();
     let mut start = 0;
@@ -204,6 +213,7 @@ fn parts(line: &str) -> Vec<&str> {
             _ => {}
         }
     }
+
     parts.push(&line[start..]);
     parts.into_iter().map(str::trim).filter(|part| !part.is_empty()).collect()
 }

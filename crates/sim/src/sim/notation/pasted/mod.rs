@@ -16,31 +16,35 @@ use crate::raft::{MAX_SERVERS, ServerId, Term};
 use crate::spelling::shortened_to;
 use row::ServerRow;
 
-/// In a stored start, this stands between the shorthand and the typed text.
+/// In a recording's start state, separates the shorthand from the text that the user typed.
 pub(super) const TYPED: &str = "\n# typed:\n";
-/// The most parts of the text that a note quotes, and their greatest length.
+/// The most ignored fragments that a note quotes.
 const QUOTED_MAX: usize = 6;
 const QUOTE_LENGTH_MAX: usize = 60;
 
-/// The servers, and the notes on how they were read.
+/// Parses pasted text. Returns the servers, and notes on how the text was interpreted.
 pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<Said>), Said> {
     let text = text.split_once(TYPED).map_or(text, |(_, typed)| typed);
     let lines::Layout { rows, first_index, mut ignored } = lines::split(text);
     if rows.len() > usize::from(MAX_SERVERS) {
         return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)));
     }
+
     let mut rows = row::read_all(&rows, &mut ignored);
     let mut notes = Vec::new();
     let first_index = entries::rewrite(&mut rows, first_index, &mut notes)?;
+
     let numbers: Option<Vec<u64>> = rows.iter().map(own_number).collect();
     if numbers.is_some() {
         sort_by_key(&mut rows, own_number);
     }
+
     let mut servers: Vec<ServerPattern> = Vec::new();
     for (server, row) in ServerId::first(MAX_SERVERS).zip(&rows) {
         check_name(row, server, numbers.is_some(), &servers)?;
         servers.push(read_server(server, row, first_index)?);
     }
+
     match first_index {
         0 => notes.push(say!("state-from-zero")),
         1 => {}
@@ -51,6 +55,7 @@ pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<Said>), Said> 
         let parts = all(quoted.map(|part| format!("‘{}’", shortened_to(QUOTE_LENGTH_MAX, part.clone()))));
         notes.push(say!("state-ignored", parts, more = ignored.len().saturating_sub(QUOTED_MAX)));
     }
+
     if servers.is_empty() { Err(say!("error-state-empty")) } else { Ok((servers, notes)) }
 }
 
@@ -71,6 +76,7 @@ fn check_name(
     if !row.has_colon && !row.label.starts_with('(') && read_number(name).is_some() {
         return Err(say!("error-state-no-name", part));
     }
+
     let typed = (is_ours || !is_name).then(|| name.parse::<ServerId>()).transpose();
     let typed = typed.map_err(|why| say!("error-state-at", part, why))?;
     if typed.is_some_and(|typed| typed != server) || earlier.iter().any(|other| other.name == name) {
@@ -86,6 +92,7 @@ fn read_server(server: ServerId, row: &ServerRow, first_index: u64) -> Result<Se
     pattern.label =
         Some(if own_number(row).is_some() { row.label.to_ascii_uppercase() } else { row.label.clone() });
     row.facts.apply(&mut pattern);
+
     if let Some(entries) = pattern.entries.as_mut().filter(|_| first_index > 1) {
         let total = first_index - 1 + entries.len() as u64;
         if total > spelling::ENTRIES_MAX as u64 {

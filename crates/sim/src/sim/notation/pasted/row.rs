@@ -1,4 +1,4 @@
-//! Takes one server's text apart into its name, its facts and its log.
+//! Splits one server's pasted text into its name, its log, and its role, term and commitIndex.
 
 use super::super::spelling::{ANY, EMPTY};
 use super::facts::{self, ServerFacts};
@@ -6,7 +6,7 @@ use super::lines::depth;
 use super::table::first_word;
 
 pub(super) struct ServerRow {
-    /// The whole of it, for errors.
+    /// The row's original text, for error messages.
     pub(super) text: String,
     pub(super) label: String,
     pub(super) has_colon: bool,
@@ -21,7 +21,7 @@ impl ServerRow {
     }
 }
 
-/// Each row comes with the remark after it.
+/// Parses rows, each given as a server's text and its trailing remark.
 pub(super) fn read_all(rows: &[(String, String)], ignored: &mut Vec<String>) -> Vec<ServerRow> {
     let is_shared = |text: &str| rows.iter().filter(|row| first_word(&row.0) == first_word(text)).count() > 1;
     let mut read: Vec<ServerRow> =
@@ -40,11 +40,12 @@ fn named_terms(log: &str) -> usize {
     words.filter(|word| word.eq_ignore_ascii_case("term") || facts::is_entry_term(word)).count()
 }
 
-/// `is_shared` says that other rows begin with the same word, so that the name goes on: `Server 1`.
+/// Splits off the server's name. `is_shared` means that other rows begin with the same word, so the name has
+/// a second word, as in `Server 1`.
 fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> ServerRow {
     let mut facts = ServerFacts::default();
     let (mut first, mut rest) = take_word(text);
-    // "Log of S1", "Leader S1".
+    // Skip words before the name, as in "Log of S1" or "Leader S1".
     loop {
         let (next, after) = take_word(rest);
         let leads_in = facts::is_keyword(first)
@@ -58,6 +59,7 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> ServerR
         }
         (facts, first, rest) = (facts.with(first).unwrap_or(facts), next, after);
     }
+
     let mut label = first.strip_suffix("'s").unwrap_or(first).to_owned();
     let (second, after) = take_word(rest);
     let is_bare = label.chars().all(char::is_alphabetic);
@@ -79,6 +81,7 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> ServerR
         label = format!("{label} {}", second.strip_suffix("'s").unwrap_or(second));
         rest = after;
     }
+
     facts = facts::role(first).and_then(|_| facts.with(first)).unwrap_or(facts);
     let (head, log) = head_end(rest).map_or(("", rest), |at| (&rest[..at], &rest[at + 1..]));
     facts.read_list(&head.replace(['(', ')', '[', ']'], ","), ignored);
@@ -100,7 +103,8 @@ fn take_word(text: &str) -> (&str, &str) {
     text.split_at(end)
 }
 
-/// The place of the colon after a name, if only facts and brackets stand before it.
+/// Returns the offset of the `:` or `=` that introduces the log, if only a description of the server precedes
+/// it.
 fn head_end(rest: &str) -> Option<usize> {
     let (at, _) = rest.match_indices([':', '=']).find(|(at, _)| depth(&rest[..*at]) == 0)?;
     let head = rest[..at].trim();
@@ -115,6 +119,7 @@ fn take_facts(row: &mut ServerRow, has_named_entries: bool, ignored: &mut Vec<St
     if log.is_empty() {
         return;
     }
+
     let boundaries = |log: &str| -> Vec<usize> {
         let signs = log.char_indices().filter(|(_, sign)| " ,=:([".contains(*sign)).map(|(at, _)| at);
         signs.take(FACT_WORDS_MAX).chain([log.len()]).filter(|at| depth(&log[..*at]) == 0).collect()
@@ -125,6 +130,7 @@ fn take_facts(row: &mut ServerRow, has_named_entries: bool, ignored: &mut Vec<St
         // The facts may end with the bracket that opens the log.
         (row.facts, log) = (facts, log[at..].trim_start_matches([' ', ',', '=', ':']));
     }
+
     let starts_remark = |at: &usize| {
         let (before, after) = log.split_at(*at);
         let words = after.trim_start_matches([' ', ',', '(', '[']);
@@ -147,8 +153,9 @@ fn take_facts(row: &mut ServerRow, has_named_entries: bool, ignored: &mut Vec<St
     row.log = log.into();
 }
 
-/// How many words are looked at for facts before a log, and how long a remark after it may be.
+/// How many words before a log are searched for a role, term or commitIndex.
 const FACT_WORDS_MAX: usize = 24;
+/// The longest remark after a log, in bytes.
 const REMARK_MAX: usize = 200;
 
 /// Whether there is a word of two or more letters, which the shorthand's roles and `c2` are not.

@@ -3,7 +3,7 @@
 use super::super::read_number;
 use super::facts;
 
-/// Stands for an empty cell.
+/// The placeholder for an empty cell.
 pub(super) const GAP: &str = "_";
 
 pub(super) fn first_word(text: &str) -> &str {
@@ -39,6 +39,7 @@ fn cells(line: &str) -> Option<Vec<&str>> {
             && !word.eq_ignore_ascii_case("index");
         return (trimmed.starts_with('|') || !has_servers).then_some(cells);
     }
+
     let indented = line.trim_start().starts_with(char::is_alphabetic);
     let cells: Vec<&str> =
         if indented { line.trim_start() } else { line }.split('\t').map(str::trim).collect();
@@ -53,12 +54,13 @@ fn rows(mut table: Vec<Vec<&str>>) -> Vec<String> {
         && table[1..].iter().all(|row| is_number(&row[0]))
         && head[0].to_lowercase().contains("ind")
     {
-        // A column for each server.
+        // The table has a column for each server: transpose it.
         let column = |at: usize| table.iter().map(|row| row.get(at).copied().unwrap_or_default()).collect();
         table = (0..head.len()).map(column).collect();
     } else if head[1..].iter().any(|cell| is_field(cell)) {
         return table[1..].iter().map(|row| with_fields(&head, row)).collect();
     }
+
     let cell = |cell: &&str| if cell.is_empty() { GAP.to_owned() } else { (*cell).to_owned() };
     let row = |row: &Vec<&str>| {
         let cells: Vec<String> = row[1..].iter().map(cell).collect();
@@ -69,7 +71,7 @@ fn rows(mut table: Vec<Vec<&str>>) -> Vec<String> {
     table.iter().map(row).collect()
 }
 
-/// Whether a column's heading names something of a server.
+/// Whether a column heading names a server's field, such as its term or log.
 fn is_field(heading: &str) -> bool {
     let word = first_word(heading);
     !heading.contains(|it: char| it.is_ascii_digit())
@@ -77,7 +79,7 @@ fn is_field(heading: &str) -> bool {
             || ["log", "logs", "entries", "日志"].contains(&word.to_lowercase().as_str()))
 }
 
-/// A row of a table that has columns for the role, the term or the commitIndex.
+/// Flattens a row of a table that has columns for the role, the term or the commitIndex.
 fn with_fields(head: &[&str], row: &[&str]) -> String {
     let (mut fields, mut log) = (Vec::new(), Vec::new());
     for (heading, cell) in head.iter().zip(row).skip(1) {
@@ -88,16 +90,18 @@ fn with_fields(head: &[&str], row: &[&str]) -> String {
             fields.push(format!("{heading} {cell}"));
         }
     }
+
     let fields = if fields.is_empty() { String::new() } else { format!(" ({})", fields.join(", ")) };
     format!("{}{fields}: {}", row[0].trim_end_matches(':'), log.join(" "))
 }
 
-/// The line with a mark under each index that it skips, if its numbers stand exactly under the heading's.
+/// Inserts `_` under each index that the line skips, if its numbers are aligned with the heading's.
 pub(super) fn mark_gaps(line: &str, heading: &str) -> String {
     let ends = |text: &str| -> Vec<usize> {
         let letters: Vec<char> = text.chars().chain([' ']).collect();
         (0..letters.len() - 1).filter(|at| letters[*at].is_ascii_digit() && letters[at + 1] == ' ').collect()
     };
+
     let columns = ends(heading);
     let own: Vec<usize> = ends(line).into_iter().filter(|at| Some(at) >= columns.first()).collect();
     let is_aligned = own.iter().all(|at| columns.contains(at));
