@@ -31,7 +31,10 @@ impl Node {
         self.commit = self.commit.max(commit).min(log.last_index());
         self.applied = self.applied.max(applied).min(log.last_index());
         self.writes.durable_index = durable;
-        (self.term, self.voted_for, self.role, self.log) = (hard.term, hard.voted_for, role, log);
+        self.term = hard.term;
+        self.voted_for = hard.voted_for;
+        self.role = role;
+        self.log = log;
     }
 }
 

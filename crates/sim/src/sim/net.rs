@@ -44,11 +44,11 @@ const BUCKET_US: u64 = 1024;
 pub fn cuts_between(all: ServerSet, groups: &[ServerSet]) -> [ServerSet; MAX_SERVERS as usize] {
     let mut cuts = [ServerSet::EMPTY; MAX_SERVERS as usize];
     for id in all.iter() {
-        let mut heard: ServerSet = [id].into_iter().collect();
+        let mut reachable: ServerSet = [id].into_iter().collect();
         for group in groups.iter().filter(|group| group.contains(id)) {
-            heard = heard.or(*group);
+            reachable = reachable.or(*group);
         }
-        cuts[id.slot()] = all.minus(heard);
+        cuts[id.slot()] = all.minus(reachable);
     }
 
     cuts
@@ -63,9 +63,12 @@ struct Flight {
     link: u8,
 }
 
+/// The width of an [`Endpoint::code`].
+const ENDPOINT_BITS: u32 = 4;
+
 /// Packs the two endpoints of a directed link into one byte.
 fn link_code(from: Endpoint, to: Endpoint) -> u8 {
-    from.code() << 4 | to.code()
+    from.code() << ENDPOINT_BITS | to.code()
 }
 
 /// Messages sorted by arrival time, and then by the order of sending.
@@ -272,23 +275,30 @@ impl Network {
         let name = PacketName { from, to, sent_us: now_us, k, copy: 0 };
 
         let link = self.link(from, to);
-        let draw = |draws: Draws| draws.draw(u64::from(code), now_us / BUCKET_US, in_bucket);
-        let travel = |draws| link.shape.within(draw(draws), link.latency.min_us, link.latency.max_us);
+
+        // All samples for this message share one key.
+        let sample_from = |sampler: Draws| sampler.draw(u64::from(code), now_us / BUCKET_US, in_bucket);
+        let latency_from =
+            |sampler| link.shape.within(sample_from(sampler), link.latency.min_us, link.latency.max_us);
         let Fate { latency, loss, duplication, copy_latency } = self.draws;
 
         // Clients' links never duplicate. Otherwise a request could be both refused and accepted, and no
         // client could be sure that it failed.
-        let duplicates = from.server().is_some() && to.server().is_some() && link.duplicate_ppm > 0;
-        let twice = duplicates && happens(draw(duplication), link.duplicate_ppm);
+        let can_duplicate = from.server().is_some() && to.server().is_some() && link.duplicate_ppm > 0;
+        let is_duplicated = can_duplicate && happens(sample_from(duplication), link.duplicate_ppm);
 
-        let lost = || link.loss_ppm > 0 && happens(draw(loss), link.loss_ppm);
-        let doomed =
-            if self.is_cut(from, to) { Some(DropReason::Cut) } else { lost().then_some(DropReason::Lost) };
+        let doomed = if self.is_cut(from, to) {
+            Some(DropReason::Cut)
+        } else if link.loss_ppm > 0 && happens(sample_from(loss), link.loss_ppm) {
+            Some(DropReason::Lost)
+        } else {
+            None
+        };
 
-        let arrives_us = now_us + travel(latency);
-        if twice {
+        let arrives_us = now_us + latency_from(latency);
+        if is_duplicated {
             let name = PacketName { copy: 1, ..name };
-            let arrives_us = now_us + travel(copy_latency);
+            let arrives_us = now_us + latency_from(copy_latency);
             let content = content.clone();
             self.insert(Packet { name, arrives_us, cause, also, content, held: false, doomed });
         }
@@ -395,8 +405,10 @@ impl Network {
     }
 
     fn slot(&self, name: PacketName) -> Option<u32> {
-        let is_named = |flight: &&Flight| self.packet_of(flight).is_some_and(|packet| packet.name == name);
-        self.flights(name.from, name.to).filter(is_named).map(|flight| flight.slot).min()
+        self.flights(name.from, name.to)
+            .filter(|flight| self.packet_of(flight).is_some_and(|packet| packet.name == name))
+            .map(|flight| flight.slot)
+            .min()
     }
 
     /// Puts a removed message back in flight, to arrive at `arrives_us`.

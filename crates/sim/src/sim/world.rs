@@ -294,7 +294,7 @@ impl World {
             is_black_box: false,
             guests: None,
             agenda: Agenda::new(),
-            clients: vec![Client::new(ClientId(1), first), Client::new(ClientId(2), first)],
+            clients: vec![Client::new(ClientId::PERSON, first), Client::new(ClientId::SECOND, first)],
             schedules: Schedules::default(),
             workload: None,
             effects: Vec::new(),
@@ -307,82 +307,92 @@ impl World {
         let mut up = ServerSet::EMPTY;
         for (id, durable) in ServerId::first(setup.servers).zip(disks) {
             let node = Node::new(id, world.options.for_server(), &durable, Rules::ALL_ON, &mut Unobserved);
-            let (node, runs) = adjust(id, node);
+            let (node, is_up) = adjust(id, node);
             world.servers.push(Server::new(node, Disk::new(setup.seed, id, durable)));
-            if runs {
+            if is_up {
                 up.insert(id);
             }
         }
 
-        let (mut nobody, mut nothing) = (Unobserved, Vec::new());
-        let mut nobody = Anyone::of(&mut nobody, &mut nothing);
         for id in up.iter() {
-            world.servers[id.slot()].up = true;
-            let mut draft = world.draft(Some(id));
-            // Starting up does not count as an event.
-            world.events = 0;
-
-            // The heartbeat timeout makes a candidate or leader send its first requests. A leader has no
-            // election timer to start.
-            let role = world.servers[id.slot()].node.role().name();
-            if role != RoleName::Leader {
-                world.on_server(id, Input::Started, &mut draft, &mut nobody);
-            }
-            if role != RoleName::Follower {
-                world.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, &mut nobody);
-            }
+            world.start_server(id);
         }
 
-        (0..world.servers.len()).for_each(|slot| world.plan(slot));
+        for slot in 0..world.servers.len() {
+            world.plan(slot);
+        }
         world.schedule_workload();
         world.agenda.put_clients(&world.clients);
         world
+    }
+
+    /// Brings a server up at time 0, in whatever role its node has.
+    fn start_server(&mut self, id: ServerId) {
+        let mut sink = Unobserved;
+        let mut guards = Vec::new();
+        let mut observer = Anyone::of(&mut sink, &mut guards);
+
+        self.servers[id.slot()].up = true;
+        let mut draft = self.draft(Some(id));
+        // Starting up does not count as an event.
+        self.events = 0;
+
+        // A leader has no election timer to start.
+        let role = self.servers[id.slot()].node.role().name();
+        if role != RoleName::Leader {
+            self.on_server(id, Input::Started, &mut draft, &mut observer);
+        }
+
+        // The heartbeat timeout makes a candidate or leader send its first requests.
+        if role != RoleName::Follower {
+            self.on_server(id, Input::Fired(Timer::Heartbeat), &mut draft, &mut observer);
+        }
     }
 
     /// Advances to the next event and processes it. Returns `None` if no event is pending.
     ///
     /// Events at the same time are ordered: disk writes, message arrivals in the order of sending, timers,
     /// clients, and fault schedules. Other ties go to the lowest number.
-    pub fn step<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+    pub fn step<W: Watch>(&mut self, observer: &mut W) -> Option<EventId> {
         let next = self.next()?;
-        self.happen(next, watch)
+        self.happen(next, observer)
     }
 
     /// Like [`World::step`], but only if the next event is before `at_us`, or among the first `k` events at
     /// that time.
-    pub fn step_before<W: Watch>(&mut self, at_us: u64, k: u32, watch: &mut W) -> Option<EventId> {
+    pub fn step_before<W: Watch>(&mut self, at_us: u64, k: u32, observer: &mut W) -> Option<EventId> {
         let next = self.next()?;
-        let here = if next.at_us() > self.now_us { 0 } else { self.at_instant };
-        if (next.at_us(), here) < (at_us, k) { self.happen(next, watch) } else { None }
+        let next_k = if next.at_us() > self.now_us { 0 } else { self.at_instant };
+        if (next.at_us(), next_k) < (at_us, k) { self.happen(next, observer) } else { None }
     }
 
     /// Advances the clock to a due event, and processes it.
-    fn happen<W: Watch>(&mut self, next: Due, watch: &mut W) -> Option<EventId> {
+    fn happen<W: Watch>(&mut self, next: Due, observer: &mut W) -> Option<EventId> {
         self.pass_to(next.at_us());
         self.at_instant += 1;
 
         match next.what() {
-            (Kind::Write, slot) => self.finish_write(slot, watch),
-            (Kind::Arrival, _) => self.arrive(watch),
+            (Kind::Write, slot) => self.finish_write(slot, observer),
+            (Kind::Arrival, _) => self.arrive(observer),
             (Kind::Timer, slot) => {
                 let (_, timer) = self.servers[slot].next_timer()?;
-                Some(self.fire(self.servers[slot].node.id(), timer, None, watch))
+                Some(self.fire(self.servers[slot].node.id(), timer, None, observer))
             }
             // Each client has two slots: an even one for its timeout, and an odd one for its next background
             // request.
-            (Kind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, watch),
-            (Kind::Client, turn) => Some(self.tick(turn / 2, watch)),
-            (Kind::Schedule, _) => self.do_scheduled(watch),
+            (Kind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, observer),
+            (Kind::Client, turn) => Some(self.tick(turn / 2, observer)),
+            (Kind::Schedule, _) => self.do_scheduled(observer),
         }
     }
 
     /// Processes all events up to `until_us`, and advances the clock to that time. In manual mode the clock
     /// does not move.
-    pub fn run_until<W: Watch>(&mut self, until_us: u64, watch: &mut W) {
+    pub fn run_until<W: Watch>(&mut self, until_us: u64, observer: &mut W) {
         while let Some(next) = self.next()
             && next.at_us() <= until_us
         {
-            self.happen(next, watch);
+            self.happen(next, observer);
         }
 
         if !self.manual {
@@ -401,12 +411,11 @@ impl World {
     #[inline]
     fn next(&self) -> Option<Due> {
         if self.manual {
-            let writing = |s: &Server| s.is_active() && s.disk.next_done_us().is_some();
-            return self
+            let slot = self
                 .servers
                 .iter()
-                .position(writing)
-                .map(|slot| Due::new(self.now_us, Kind::Write, slot));
+                .position(|server| server.is_active() && server.disk.next_done_us().is_some())?;
+            return Some(Due::new(self.now_us, Kind::Write, slot));
         }
 
         debug_assert!(
@@ -434,18 +443,17 @@ impl World {
 
     // Events that need no action: writes, timers and arrivals.
 
-    fn finish_write<W: Watch>(&mut self, slot: usize, watch: &mut W) -> Option<EventId> {
+    fn finish_write<W: Watch>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
         let id = self.servers[slot].node.id();
         let server = &mut self.servers[slot];
         let (token, cause, last) = server.disk.finish(self.now_us)?;
         server.synced = token;
         self.plan(slot);
 
-        let what = || What::Synced { token };
-        let mut draft = self.begin(Some(id), [Some(cause), None], what, watch);
+        let mut draft = self.begin(Some(id), [Some(cause), None], || What::Synced { token }, observer);
         self.release_waiting(id, token, draft.id);
-        self.on_server(id, Input::Persisted(token, last), &mut draft, watch);
-        Some(self.close(&draft, watch))
+        self.on_server(id, Input::Persisted(token, last), &mut draft, observer);
+        Some(self.close(&draft, observer))
     }
 
     /// Sends the messages that waited for this write or an earlier one.
@@ -465,8 +473,8 @@ impl World {
         &mut self,
         id: ServerId,
         timer: Timer,
-        by_hand: Option<EventId>,
-        watch: &mut W,
+        manual_cause: Option<EventId>,
+        observer: &mut W,
     ) -> EventId {
         let server = &mut self.servers[id.slot()];
         let running = server.put_timer(timer, None);
@@ -475,45 +483,50 @@ impl World {
             server.fired = if server.fired.0 == term { (term, server.fired.1 + 1) } else { (term, 1) };
         }
 
-        let causes = [running.map(|running| running.cause), by_hand];
+        let causes = [running.map(|running| running.cause), manual_cause];
         self.plan(id.slot());
 
-        let mut draft = self.begin(Some(id), causes, || What::Fired { timer }, watch);
-        self.on_server(id, Input::Fired(timer), &mut draft, watch);
-        self.close(&draft, watch)
+        let mut draft = self.begin(Some(id), causes, || What::Fired { timer }, observer);
+        self.on_server(id, Input::Fired(timer), &mut draft, observer);
+        self.close(&draft, observer)
     }
 
     /// Handles the next arriving message: drops it, queues it for a paused server, or delivers it.
-    fn arrive<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+    fn arrive<W: Watch>(&mut self, observer: &mut W) -> Option<EventId> {
         let Packet { name: PacketName { from, to, .. }, doomed, .. } = self.network.next_to_arrive()?;
         let receiver = to.server().map(|id| &self.servers[id.slot()]);
-        let (gone, paused) = receiver.map_or((false, false), |server| (!server.up, server.paused));
-        let cut = self.network.is_cut(*from, *to).then_some(DropReason::Cut);
-        let lost = doomed.or(cut).or(gone.then_some(DropReason::Down));
+        let lost = if doomed.is_some() {
+            *doomed
+        } else if self.network.is_cut(*from, *to) {
+            Some(DropReason::Cut)
+        } else if receiver.is_some_and(|server| !server.up) {
+            Some(DropReason::Down)
+        } else {
+            None
+        };
 
-        if lost.is_some() || paused {
-            return self.stop(lost, watch);
+        if lost.is_some() || receiver.is_some_and(|server| server.paused) {
+            return self.stop(lost, observer);
         }
 
         let Packet { name, content, cause, also, .. } = self.network.take_next()?;
-        Some(self.deliver(name, content, [Some(cause), also], watch))
+        Some(self.deliver(name, content, [Some(cause), also], observer))
     }
 
     /// Drops the next message if it is `lost`, and otherwise puts it into its paused receiver's inbox.
-    fn stop<W: Watch>(&mut self, lost: Option<DropReason>, watch: &mut W) -> Option<EventId> {
+    fn stop<W: Watch>(&mut self, lost: Option<DropReason>, observer: &mut W) -> Option<EventId> {
         let packet = self.network.take_next()?;
         let name = packet.name;
-        let content = || packet.content.clone();
-        let what = || match lost {
-            Some(reason) => What::Dropped { message: name, content: content(), reason },
-            None => What::Queued { message: name, content: content() },
+        let build_kind = || match lost {
+            Some(reason) => What::Dropped { message: name, content: packet.content.clone(), reason },
+            None => What::Queued { message: name, content: packet.content.clone() },
         };
 
-        let draft = self.begin(None, [Some(packet.cause), packet.also], what, watch);
+        let draft = self.begin(None, [Some(packet.cause), packet.also], build_kind, observer);
         if let (None, Some(id)) = (lost, name.to.server()) {
             self.servers[id.slot()].inbox.push(packet);
         }
-        Some(self.close(&draft, watch))
+        Some(self.close(&draft, observer))
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
@@ -522,23 +535,23 @@ impl World {
         name: PacketName,
         content: Content,
         causes: [Option<EventId>; 2],
-        watch: &mut W,
+        observer: &mut W,
     ) -> EventId {
-        let what = || What::Delivered { message: name, content: content.clone() };
-        let mut draft = self.begin(name.to.server(), causes, what, watch);
+        let build_kind = || What::Delivered { message: name, content: content.clone() };
+        let mut draft = self.begin(name.to.server(), causes, build_kind, observer);
 
         // Each kind of content travels only between the matching kinds of endpoint.
         match content {
             Content::Raft(message) => {
                 if let Endpoint::Server(id) = name.to {
                     self.servers[id.slot()].heard = Some((message.from, self.now_us));
-                    self.on_server(id, Input::Received(message), &mut draft, watch);
+                    self.on_server(id, Input::Received(message), &mut draft, observer);
                 }
             }
             Content::Request { serial, op, session, mode } => {
                 if let (Endpoint::Client(client), Endpoint::Server(id)) = (name.from, name.to) {
                     let command = Command { client: client.0, serial, session, op };
-                    self.receive_request(id, client, command, mode, &mut draft, watch);
+                    self.receive_request(id, client, command, mode, &mut draft, observer);
                 }
             }
             Content::Response { serial, answer } => {
@@ -548,26 +561,26 @@ impl World {
             }
         }
 
-        self.close(&draft, watch)
+        self.close(&draft, observer)
     }
 
     // Stepping a server, and carrying out its effects.
 
     /// Feeds one input to a server, and carries out the effects, including held requests and a due snapshot.
-    fn on_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
-        self.step_server(id, input, draft, watch);
-        self.go_on_with_held(id, draft, watch);
+    fn on_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, observer: &mut W) {
+        self.step_server(id, input, draft, observer);
+        self.go_on_with_held(id, draft, observer);
         if std::mem::take(&mut draft.snapshot_due) {
-            self.take_snapshot(id, draft, watch);
+            self.take_snapshot(id, draft, observer);
         }
     }
 
-    fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, watch: &mut W) {
+    fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, observer: &mut W) {
         if self.guests.is_some() && self.seats.contains(id) {
-            return self.step_guest(id, &input, draft, watch);
+            return self.step_guest(id, &input, draft, observer);
         }
 
-        self.servers[id.slot()].node.step(input, self.rules, watch, &mut self.effects);
+        self.servers[id.slot()].node.step(input, self.rules, observer, &mut self.effects);
         if self.effects.is_empty() {
             return;
         }
@@ -578,7 +591,7 @@ impl World {
             match effect {
                 Effect::Send(message, None) => self.send(message, draft.id, None),
                 Effect::SetTimer(timer, range) => self.set_timer(id, timer, range, draft.id),
-                effect => self.carry_out(id, effect, draft, watch),
+                effect => self.carry_out(id, effect, draft, observer),
             }
         }
         self.effects = effects;
@@ -590,14 +603,16 @@ impl World {
         self.agenda.put(slot, &self.servers[slot]);
     }
 
-    fn carry_out<W: Watch>(&mut self, id: ServerId, effect: Effect, draft: &mut Draft, watch: &mut W) {
+    fn carry_out<W: Watch>(&mut self, id: ServerId, effect: Effect, draft: &mut Draft, observer: &mut W) {
         let server = &mut self.servers[id.slot()];
         match effect {
             Effect::Persist(write) => {
-                if let Some(told) = &mut self.told {
-                    told.wrote = Some(write.token);
+                if let Some(event) = &mut self.told {
+                    event.wrote = Some(write.token);
                 }
 
+                // Report the first changed index: that of the new entries, or the one after a snapshot that
+                // replaces the log.
                 let new_base = write.snapshot.as_ref().filter(|new| !new.keep);
                 let from = write.log.as_ref().map(|suffix| suffix.from);
                 let from = from.or(new_base.map(|new| new.snapshot.index.next()));
@@ -607,8 +622,8 @@ impl World {
                 self.plan(id.slot());
             }
             Effect::Send(message, Some(after)) if after > server.synced => {
-                if let Some(told) = &mut self.told {
-                    told.waiting += 1;
+                if let Some(event) = &mut self.told {
+                    event.waiting += 1;
                 }
                 server.waiting.push(Waiting { message, after, cause: draft.id });
             }
@@ -618,8 +633,8 @@ impl World {
                 server.put_timer(timer, None);
                 self.plan(id.slot());
             }
-            Effect::Apply(upto) => self.apply(id, upto, draft.id, watch),
-            Effect::Restore(snapshot) => self.restore(id, &snapshot, watch),
+            Effect::Apply(upto) => self.apply(id, upto, draft.id, observer),
+            Effect::Restore(snapshot) => self.restore(id, &snapshot, observer),
             Effect::TakeSnapshot => draft.snapshot_due = true,
             Effect::Accepted(index, term) => {
                 if let Some((client, serial)) = draft.request {
@@ -653,8 +668,8 @@ impl World {
 
     #[inline]
     fn tell_sent(&mut self, name: PacketName) {
-        if let Some(told) = &mut self.told {
-            told.sent.push(name);
+        if let Some(event) = &mut self.told {
+            event.sent.push(name);
         }
     }
 
@@ -682,22 +697,22 @@ impl World {
 
     // Building events for the observer.
 
-    /// Begins an event. `what` is called only if the observer wants events.
+    /// Begins an event. `build_kind` is called only if the observer wants events.
     #[inline]
     fn begin<W: Watch>(
         &mut self,
         server: Option<ServerId>,
         causes: [Option<EventId>; 2],
-        what: impl FnOnce() -> What,
-        watch: &W,
+        build_kind: impl FnOnce() -> What,
+        observer: &W,
     ) -> Draft {
         let draft = self.draft(server);
-        let compares = watch.watches() && watch.compares();
+        let compares = observer.watches() && observer.compares();
         self.unseen |= !compares;
 
-        if watch.watches() {
+        if observer.watches() {
             let change = if compares { self.unchanged(server) } else { None };
-            self.told = Some(Event::new(draft.id, self.now_us, what(), server, causes, change));
+            self.told = Some(Event::new(draft.id, self.now_us, build_kind(), server, causes, change));
         }
         draft
     }
@@ -728,13 +743,13 @@ impl World {
 
     /// Ends an event, and reports it to the observer.
     #[inline]
-    fn close<W: Watch>(&mut self, draft: &Draft, watch: &mut W) -> EventId {
+    fn close<W: Watch>(&mut self, draft: &Draft, observer: &mut W) -> EventId {
         let Draft { id, server, client, acted, log_from, reborn, .. } = *draft;
-        let event = if watch.watches() { self.event(draft) } else { None };
+        let event = if observer.watches() { self.event(draft) } else { None };
         let took_effect = &self.took_effect[..];
         let step = Stepped { event: id, server, client, acted, log_from, reborn, took_effect };
 
-        watch.happened(self, &step, event);
+        observer.happened(self, &step, event);
         self.took_effect.clear();
         id
     }

@@ -3,7 +3,7 @@
 
 use super::branch::{Branch, BranchId, numbered};
 use super::document::{BRANCHES_MAX, BranchData, Caption, DOCUMENT, DigestMark, Document, Opening};
-use super::reel::{Target, Timeline};
+use super::reel::{Target, Timeline, UNLIMITED_BUDGET};
 use super::undo::Undo;
 use super::{Recording, RecordingError, Run, SEMANTICS, Unread};
 use crate::i18n::say;
@@ -213,7 +213,7 @@ impl Document {
     /// If the recording is invalid.
     pub fn with_digests(recording: &Recording) -> Result<Document, RecordingError> {
         let mut timeline = Timeline::of(recording)?;
-        while !timeline.seek(Target::End, u64::MAX / 2) {}
+        while !timeline.seek(Target::End, UNLIMITED_BUDGET) {}
         let mut document = Document::of(recording.clone());
         document.branches[0].marks = marks(timeline.branch());
         Ok(document)

@@ -28,6 +28,8 @@ pub const CAPTIONS_MAX: usize = 1000;
 pub const MARKS_MAX: usize = 1000;
 /// The most digests in a link. Digests look random, so they do not compress.
 const LINK_MARKS_MAX: usize = 16;
+/// The length of a digest in hexadecimal.
+const DIGEST_DIGITS: usize = 16;
 
 /// A run with all its branches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -115,12 +117,11 @@ fn write_digest<S: Serializer>(digest: &Digest, serializer: S) -> Result<S::Ok, 
 
 fn read_digest<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Digest, D::Error> {
     let text = String::deserialize(deserializer)?;
-    let digits = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-    digits
-        .then(|| u64::from_str_radix(&text, 16).ok())
-        .flatten()
-        .map(Digest)
-        .ok_or_else(|| serde::de::Error::custom(say!("error-no-digest")))
+    let is_well_formed = text.len() == DIGEST_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+    match u64::from_str_radix(&text, 16) {
+        Ok(value) if is_well_formed => Ok(Digest(value)),
+        _ => Err(serde::de::Error::custom(say!("error-no-digest"))),
+    }
 }
 
 impl Listed for BranchData {
@@ -332,13 +333,13 @@ impl Document {
 
     /// Checks that a branch's ancestors exist and form no cycle.
     fn check_parents(&self, branch: usize) -> Result<(), Said> {
-        let mut here = branch;
+        let mut ancestor = branch;
         for _ in 0..self.branches.len() {
-            let Some(parent) = self.branches[here].parent else { return Ok(()) };
-            here = usize::try_from(parent)
+            let Some(parent) = self.branches[ancestor].parent else { return Ok(()) };
+            ancestor = usize::try_from(parent)
                 .ok()
                 .filter(|&parent| parent < self.branches.len())
-                .ok_or_else(|| say!("error-no-parent", number = here + 1, parent))?;
+                .ok_or_else(|| say!("error-no-parent", number = ancestor + 1, parent))?;
         }
         Err(say!("error-own-parent", number = branch + 1))
     }
@@ -351,11 +352,12 @@ impl Document {
     pub fn for_link(&self) -> Document {
         let mut branches: Vec<_> = self.branch().cloned().into_iter().collect();
         for branch in &mut branches {
-            (branch.parent, branch.fork) = (None, 0);
+            branch.parent = None;
+            branch.fork = 0;
 
-            let every = branch.marks.len().div_ceil(LINK_MARKS_MAX).max(1);
+            let stride = branch.marks.len().div_ceil(LINK_MARKS_MAX).max(1);
             // Count from the end to keep the last digest, which verifies the whole run.
-            branch.marks = branch.marks.iter().rev().step_by(every).rev().copied().collect();
+            branch.marks = branch.marks.iter().rev().step_by(stride).rev().copied().collect();
         }
 
         Document { branches, current: 0, ..self.clone() }

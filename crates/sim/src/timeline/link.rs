@@ -136,23 +136,20 @@ fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
         _ => {}
     }
 
-    let head = 1 + version.len();
-    let count = head + rest.chars().count();
+    let prefix_len = 1 + version.len();
+    let count = prefix_len + rest.chars().count();
     if count > LINK_MAX {
         return Err(LinkError::TooLong(count));
     }
 
-    let letters = match rest.strip_prefix('.') {
-        Some(letters) => letters,
-        None => {
-            return Err(rest.chars().next().map_or(LinkError::CutOff, |c| LinkError::Foreign(c, head + 1)));
-        }
+    let Some(letters) = rest.strip_prefix('.') else {
+        return Err(rest.chars().next().map_or(LinkError::CutOff, |c| LinkError::Foreign(c, prefix_len + 1)));
     };
 
     // Ignore punctuation copied from the surrounding text, such as a bracket or a full stop.
     let letters = letters.trim_end_matches(|c| value(c).is_none());
     let bytes = decode(letters).map_err(|why| match why {
-        LinkError::Foreign(character, place) => LinkError::Foreign(character, head + 1 + place),
+        LinkError::Foreign(character, place) => LinkError::Foreign(character, prefix_len + 1 + place),
         why => why,
     })?;
 

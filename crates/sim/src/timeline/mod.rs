@@ -61,6 +61,8 @@ use std::sync::Arc;
 pub const TRACE_MAX: usize = 20_000;
 /// The most events that the replay of a recording may produce.
 pub const EVENTS_MAX: u64 = 5_000_000;
+/// How many recent lists of rule checks are kept for sharing between events.
+const CACHED_GUARD_LISTS: usize = 8;
 
 /// A simulation that checks Raft's properties and records its actions for replay.
 #[derive(Clone, Debug)]
@@ -126,18 +128,20 @@ struct Eyes {
 /// Recent lists of rule checks, most recently used first. Followers mostly repeat the same checks, so their
 /// events can share one list.
 #[derive(Clone, Debug, Default)]
-struct Decided([Guards; 8]);
+struct Decided([Guards; CACHED_GUARD_LISTS]);
 
 impl Decided {
     /// Returns a shared copy of `guards`, and moves it to the front of the cache.
     fn share(&mut self, guards: &[Guard]) -> Guards {
         let oldest = self.0.len() - 1;
-        let place = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
+        let index = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
             self.0[oldest] = guards.into();
             oldest
         });
 
-        (0..place).rev().for_each(|at| self.0.swap(at, at + 1));
+        for at in (0..index).rev() {
+            self.0.swap(at, at + 1);
+        }
         self.0[0].clone()
     }
 }
@@ -161,15 +165,15 @@ impl Audience for Eyes {
             new.guards = self.decided.share(guards);
         }
 
-        if let Some(mut place) = oldest
-            && let Some(old) = Arc::get_mut(&mut place)
+        if let Some(mut evicted) = oldest
+            && let Some(old) = Arc::get_mut(&mut evicted)
         {
             // Reuse the evicted event's allocation, unless it is still shared. A long trace exceeds the CPU's
             // caches, so memory access dominates its cost.
             if let Some(event) = event {
                 *old = event;
             }
-            self.events.push_back(place);
+            self.events.push_back(evicted);
         } else {
             self.events.extend(event.map(Arc::new));
         }
@@ -193,14 +197,14 @@ impl Run {
         let world = start.world(setup)?;
         let setup = world.setup().clone();
 
-        let eyes = Eyes {
+        let observer = Eyes {
             checker: Checker::new(&world),
             events: VecDeque::new(),
             digest: Digest::default(),
             keep: TRACE_MAX,
             decided: Decided::default(),
         };
-        Ok(Run { world, eyes, recording: Recording::new(setup, start), guards: Vec::new() })
+        Ok(Run { world, eyes: observer, recording: Recording::new(setup, start), guards: Vec::new() })
     }
 
     /// Replays a recording to its end.
@@ -343,12 +347,16 @@ impl Run {
         }
 
         let done = recording.actions.iter().take(actions).cloned().collect();
-        let decided = Decided::default();
-        let eyes = Eyes { checker, events: VecDeque::new(), digest, keep: TRACE_MAX, decided };
-        let (start, setup) = (recording.start.clone(), recording.setup.clone());
+        let observer =
+            Eyes { checker, events: VecDeque::new(), digest, keep: TRACE_MAX, decided: Decided::default() };
+
         // The restored run has the current semantics, whichever version made the recording.
-        let recording = Recording { actions: done, end: recording.end, ..Recording::new(setup, start) };
-        Run { world, eyes, recording, guards: Vec::new() }
+        let recording = Recording {
+            actions: done,
+            end: recording.end,
+            ..Recording::new(recording.setup.clone(), recording.start.clone())
+        };
+        Run { world, eyes: observer, recording, guards: Vec::new() }
     }
 
     /// Returns a copy of the run as it was at `moment`, or at the current moment if that is earlier.

@@ -16,6 +16,20 @@ use std::sync::Arc;
 
 /// How many events before the moment are restored after a long jump back.
 const CONTEXT: u64 = 2000;
+/// A budget of events that no seek exhausts.
+pub(super) const UNLIMITED_BUDGET: u64 = u64::MAX / 2;
+/// The furthest that one step back goes, in events: an action and the events that it triggers are one step.
+const STEP_BACK_MAX: u64 = 3;
+
+/// Where a seek starts its replay.
+enum SeekOrigin {
+    /// No checkpoint is closer to the target than the current moment.
+    CurrentMoment,
+    /// A checkpoint, for a target within the cached events.
+    WithinCache(Arc<Checkpoint>),
+    /// A checkpoint, for a target whose trace has to be rebuilt.
+    OutsideCache(Arc<Checkpoint>),
+}
 
 /// A position in a branch to seek to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,14 +132,14 @@ impl Timeline {
     }
 
     pub(super) fn branch_mut(&mut self) -> &mut Branch {
-        let place = self.place();
-        &mut self.branches[place]
+        let index = self.place();
+        &mut self.branches[index]
     }
 
     /// Returns the index of the current branch in `branches`.
     fn place(&self) -> usize {
-        let place = self.branches.iter().position(|branch| branch.id == self.current);
-        place.expect("the branch that is looked at is never deleted")
+        let index = self.branches.iter().position(|branch| branch.id == self.current);
+        index.expect("the current branch is never deleted")
     }
 
     /// The current branch's whole recording, including the actions after the current moment.
@@ -173,12 +187,12 @@ impl Timeline {
     pub fn trace(&self, from: u64, to: u64, most: usize) -> Vec<Arc<Event>> {
         let to = to.min(self.events_known()).min(from.saturating_add(most as u64));
 
-        let window = || self.run.events().iter().chain(&self.later);
-        let first = window().next().map_or(u64::MAX, |event| event.id.0);
-        let wanted = |event: &&Arc<Event>| (from..to).contains(&event.id.0);
+        let cached = self.run.events().iter().chain(&self.later);
+        let first = cached.clone().next().map_or(u64::MAX, |event| event.id.0);
+        let wanted = from..to;
         if first <= from && to <= self.run.world.events() + self.later.len() as u64 {
             let skipped = usize::try_from(from - first).unwrap_or(usize::MAX);
-            return window().skip(skipped).take_while(wanted).cloned().collect();
+            return cached.skip(skipped).take_while(|event| wanted.contains(&event.id.0)).cloned().collect();
         }
 
         let branch = self.branch();
@@ -186,7 +200,7 @@ impl Timeline {
         // The last step may overshoot by one, since an action can be two events.
         run.keep_events(most.saturating_add(1));
         while run.world.events() < to && step(&mut run, branch, NEVER) {}
-        run.events().iter().filter(wanted).cloned().collect()
+        run.events().iter().filter(|event| wanted.contains(&event.id.0)).cloned().collect()
     }
 
     /// Restores a run from a checkpoint of the current branch.
@@ -208,20 +222,19 @@ impl Timeline {
             return true;
         }
 
-        let left = match self.nearest(to) {
-            None => self.go_on(to, budget),
-            Some((checkpoint, true)) => self.go_within_window(&checkpoint, to, budget),
-            Some((checkpoint, false)) => {
+        match self.nearest(to) {
+            SeekOrigin::CurrentMoment => self.go_on(to, budget),
+            SeekOrigin::WithinCache(checkpoint) => self.go_within_window(&checkpoint, to, budget),
+            SeekOrigin::OutsideCache(checkpoint) => {
                 self.run = self.taken_up(&checkpoint);
                 self.later.clear();
                 // Keep the trace short during a long jump, so that events reuse the memory of earlier ones.
                 self.run.keep_events(CONTEXT as usize);
-                let left = self.go_on(to, budget);
+                let arrived = self.go_on(to, budget);
                 self.run.keep_events(TRACE_MAX);
-                left
+                arrived
             }
-        };
-        left > 0
+        }
     }
 
     /// Whether the run is at the target's event count, and no time has passed since the last event.
@@ -231,11 +244,11 @@ impl Timeline {
             && (world.at_instant() > 0 || world.events() == 0 && world.now_us() == 0)
     }
 
-    /// Returns the checkpoint to replay from, and whether the cached events cover the target. `None` if
-    /// continuing from the current moment is shorter.
-    fn nearest(&self, to: Target) -> Option<(Arc<Checkpoint>, bool)> {
+    /// Chooses the starting point with the shortest replay to the target.
+    fn nearest(&self, to: Target) -> SeekOrigin {
         let checkpoints = &self.branch().checkpoints;
-        let (events, now_us) = (self.run.world.events(), self.run.world.now_us());
+        let events = self.run.world.events();
+        let now_us = self.run.world.now_us();
         let (checkpoint, ahead) = match to {
             Target::Events(wanted) => (checkpoints.before_event(wanted), events < wanted),
             Target::Time(at_us) => (checkpoints.before_us(at_us), now_us <= at_us),
@@ -244,18 +257,18 @@ impl Timeline {
         };
 
         if ahead && checkpoint.events() <= events {
-            return None;
+            return SeekOrigin::CurrentMoment;
         }
         if self.is_traced(to) {
-            return Some((Arc::clone(checkpoint), true));
+            return SeekOrigin::WithinCache(Arc::clone(checkpoint));
         }
 
         // Start earlier, so that the trace holds some events before the target.
         let checkpoint = checkpoints.before_event(checkpoint.events().saturating_sub(CONTEXT));
         if ahead && checkpoint.events() <= events {
-            return None;
+            return SeekOrigin::CurrentMoment;
         }
-        Some((Arc::clone(checkpoint), false))
+        SeekOrigin::OutsideCache(Arc::clone(checkpoint))
     }
 
     /// Whether the cached events cover the target.
@@ -277,8 +290,8 @@ impl Timeline {
     }
 
     /// Replays from the current moment towards `to`. Returns whether it arrived within `budget` events.
-    fn go_on(&mut self, to: Target, budget: u64) -> u64 {
-        let most = self.run.world.events().saturating_add(budget);
+    fn go_on(&mut self, to: Target, budget: u64) -> bool {
+        let events_max = self.run.world.events().saturating_add(budget);
         let end = self.branch().recording.end;
         let (events, until) = match to {
             Target::Start => (0, end),
@@ -288,8 +301,8 @@ impl Timeline {
         };
 
         while self.run.world.events() < events {
-            if self.run.world.events() >= most && self.is_before(to) {
-                return 0;
+            if self.run.world.events() >= events_max && self.is_before(to) {
+                return false;
             }
             if !self.next_until(until) {
                 break;
@@ -297,18 +310,18 @@ impl Timeline {
         }
 
         self.pass_to(to);
-        (most - self.run.world.events().min(most)).max(1)
+        true
     }
 
     /// Seeks to a target within the cached events: replays without a trace, and then splits the cache at the
     /// new moment. Returns whether it arrived within `budget` events.
-    fn go_within_window(&mut self, checkpoint: &Checkpoint, to: Target, budget: u64) -> u64 {
+    fn go_within_window(&mut self, checkpoint: &Checkpoint, to: Target, budget: u64) -> bool {
         let mut window = std::mem::take(&mut self.run.eyes.events);
         window.append(&mut self.later);
 
         self.run = self.taken_up(checkpoint);
         self.run.keep_events(0);
-        let left = self.go_on(to, budget);
+        let arrived = self.go_on(to, budget);
         self.run.keep_events(TRACE_MAX);
 
         let first = window.front().map_or(0, |event| event.id.0);
@@ -320,19 +333,19 @@ impl Timeline {
             // The budget ran out before the first cached event, so the trace starts empty.
             None => self.later.clear(),
         }
-        left
+        arrived
     }
 
     /// Whether the branch has another event before the target.
     fn is_before(&mut self, to: Target) -> bool {
-        let at = self.branch().recording.end;
+        let end = self.branch().recording.end;
         match to {
             Target::Start => false,
-            Target::Events(wanted) => self.run.world.events() < wanted && self.is_within(at),
+            Target::Events(wanted) => self.run.world.events() < wanted && self.is_within(end),
             Target::Time(at_us) => {
-                self.next_us().is_some_and(|next_us| next_us <= at_us) && self.is_within(at)
+                self.next_us().is_some_and(|next_us| next_us <= at_us) && self.is_within(end)
             }
-            Target::End => self.is_within(at),
+            Target::End => self.is_within(end),
         }
     }
 
@@ -354,8 +367,8 @@ impl Timeline {
 
     /// Updates the current branch's history and checkpoints from the run.
     fn note(&mut self) {
-        let place = self.place();
-        let branch = &mut self.branches[place];
+        let index = self.place();
+        let branch = &mut self.branches[index];
         branch.note(&self.run);
         branch.checkpoints.offer(&self.run);
 
@@ -370,8 +383,8 @@ impl Timeline {
 /// Processes the branch's next event or recorded action, up to `until`. Returns false if there is none.
 fn step(run: &mut Run, branch: &Branch, until: Stamp) -> bool {
     let pending = branch.pending(run);
-    let by_itself = pending.map_or(until, |stamped| stamped.when.min(until));
-    if run.step_before(by_itself).is_some() {
+    let limit = pending.map_or(until, |stamped| stamped.when.min(until));
+    if run.step_before(limit).is_some() {
         return true;
     }
 
@@ -392,7 +405,7 @@ impl Actor for Timeline {
     }
 
     fn next_us(&mut self) -> Option<u64> {
-        self.due_us().filter(|_| !self.awaits_answers())
+        if self.awaits_answers() { None } else { self.due_us() }
     }
 
     fn step(&mut self) -> bool {
@@ -409,9 +422,10 @@ impl Actor for Timeline {
         }
         self.note();
 
-        let (stamp, goes_on) = (self.run.stamp(), self.is_at_end());
+        let stamp = self.run.stamp();
+        let extends_branch = self.is_at_end();
         let branch = self.branch_mut();
-        if goes_on && stamp > branch.recording.end {
+        if extends_branch && stamp > branch.recording.end {
             branch.go_on();
         }
         branch.recording.end = branch.recording.end.max(stamp);
@@ -435,13 +449,14 @@ impl Actor for Timeline {
         }
 
         let result = self.run.act(action);
-        let (stamp, done) = (self.run.stamp(), self.run.recording.actions.last().cloned());
+        let stamp = self.run.stamp();
+        let recorded = self.run.recording.actions.last().cloned();
         let events = self.run.world.events();
 
         let branch = self.branch_mut();
         branch.go_on();
         branch.answered = Some(events);
-        branch.recording.actions.extend(done);
+        branch.recording.actions.extend(recorded);
         branch.recording.end = stamp;
         self.note();
         result
@@ -465,12 +480,13 @@ impl Timeline {
             return false;
         }
 
-        let (place, goes_on) = (self.place(), self.is_at_end());
-        let branch = &mut self.branches[place];
+        let index = self.place();
+        let extends_branch = self.is_at_end();
+        let branch = &mut self.branches[index];
         if !step(&mut self.run, branch, until) {
             return false;
         }
-        if goes_on {
+        if extends_branch {
             branch.go_on();
         }
 
@@ -538,11 +554,13 @@ impl Timeline {
     }
 
     /// Jumps to a matching event by scanning, for kinds that the term history does not index.
-    fn go_to_event(&mut self, is_it: fn(&Event) -> bool, forward: bool, budget: u64) -> bool {
+    fn go_to_event(&mut self, is_match: fn(&Event) -> bool, forward: bool, budget: u64) -> bool {
         if forward {
-            self.step_until(budget, |timeline| timeline.run.events().back().is_some_and(|event| is_it(event)))
+            self.step_until(budget, |timeline| {
+                timeline.run.events().back().is_some_and(|event| is_match(event))
+            })
         } else {
-            self.event_before(is_it, budget).is_some_and(|after| self.seek_fully(after))
+            self.event_before(is_match, budget).is_some_and(|after| self.seek_fully(after))
         }
     }
 
@@ -560,15 +578,15 @@ impl Timeline {
     }
 
     fn seek_fully(&mut self, events: u64) -> bool {
-        while !self.seek(Target::Events(events), u64::MAX / 2) {}
+        while !self.seek(Target::Events(events), UNLIMITED_BUDGET) {}
         true
     }
 
     /// Runs until the condition holds, for at most `budget` events. Returns whether it holds.
-    fn step_until(&mut self, budget: u64, is_so: impl Fn(&Timeline) -> bool) -> bool {
-        let most = self.run.world.events().saturating_add(budget);
-        while self.run.world.events() < most && self.step() {
-            if is_so(self) {
+    fn step_until(&mut self, budget: u64, condition: impl Fn(&Timeline) -> bool) -> bool {
+        let events_max = self.run.world.events().saturating_add(budget);
+        while self.run.world.events() < events_max && self.step() {
+            if condition(self) {
                 return true;
             }
         }
@@ -585,7 +603,7 @@ impl Timeline {
     /// Steps back by one event, or by an action together with the events that it triggered.
     fn step_back(&mut self) -> bool {
         let events = self.run.world.events();
-        for wanted in (events.saturating_sub(3)..events).rev() {
+        for wanted in (events.saturating_sub(STEP_BACK_MAX)..events).rev() {
             self.seek_fully(wanted);
             if self.run.world.events() < events {
                 return true;
@@ -596,14 +614,14 @@ impl Timeline {
 
     /// Returns the event count just after the previous matching event, not counting the latest event.
     /// Searches back about `budget` events.
-    fn event_before(&self, is_it: fn(&Event) -> bool, budget: u64) -> Option<u64> {
+    fn event_before(&self, is_match: fn(&Event) -> bool, budget: u64) -> Option<u64> {
         let mut to = self.run.world.events().saturating_sub(1);
         let earliest = to.saturating_sub(budget);
 
         while to > earliest {
             let from = to.saturating_sub(CONTEXT);
             let trace = self.trace(from, to, CONTEXT as usize);
-            if let Some(event) = trace.iter().rev().find(|event| is_it(event)) {
+            if let Some(event) = trace.iter().rev().find(|event| is_match(event)) {
                 return Some(event.id.0 + 1);
             }
             to = from;

@@ -81,7 +81,10 @@ pub fn surplus(runs: &[(String, Record)], spared: &[String]) -> Vec<String> {
     crate::collections::sort_by_key(&mut latest, |(id, record)| (std::cmp::Reverse(record.stored_ms), id));
 
     let mut all: u64 = runs.iter().map(|(_, record)| record.bytes).sum();
-    let (mut touched, mut untouched, mut stay, mut go) = (0, 0, Vec::new(), Vec::new());
+    let mut touched = 0;
+    let mut untouched = 0;
+    let mut stay = Vec::new();
+    let mut evicted = Vec::new();
     for (id, record) in latest {
         if record.kept || spared.contains(id) {
             continue;
@@ -93,20 +96,20 @@ pub fn surplus(runs: &[(String, Record)], spared: &[String]) -> Vec<String> {
         *count += 1;
         if *count > most {
             all -= record.bytes;
-            go.push(id.clone());
+            evicted.push(id.clone());
         } else {
             stay.push((id, record.bytes));
         }
     }
 
-    go.reverse();
+    evicted.reverse();
     while all > BYTES_MAX
         && let Some((id, bytes)) = stay.pop()
     {
         all -= bytes;
-        go.push(id.clone());
+        evicted.push(id.clone());
     }
-    go
+    evicted
 }
 
 /// Returns an unused name for a copy: “A run (copy)”, “A run (copy 2)”.

@@ -194,8 +194,8 @@ impl World {
     ///
     /// # Errors
     /// The reason why the action was refused.
-    pub fn act<W: Watch>(&mut self, action: &Action, watch: &mut W) -> Result<EventId, Refusal> {
-        let (id, done) = self.act_because(action, None, watch);
+    pub fn act<W: Watch>(&mut self, action: &Action, observer: &mut W) -> Result<EventId, Refusal> {
+        let (id, done) = self.act_because(action, None, observer);
         done.map(|()| id)
     }
 
@@ -205,16 +205,16 @@ impl World {
         &mut self,
         action: &Action,
         cause: Option<EventId>,
-        watch: &mut W,
+        observer: &mut W,
     ) -> (EventId, Result<(), Refusal>) {
         let checked = self.check(action);
         let touched = checked.is_ok().then(|| self.touched_by(action)).flatten();
         let what = || What::Acted { action: action.clone(), refused: None };
-        let mut draft = self.begin(touched, [cause, None], what, watch);
+        let mut draft = self.begin(touched, [cause, None], what, observer);
         let id = draft.id;
 
         if checked.is_ok() {
-            self.carry_out_action(action, &mut draft, watch);
+            self.carry_out_action(action, &mut draft, observer);
             (0..self.servers.len()).for_each(|slot| self.plan(slot));
             self.agenda.put_clients(&self.clients);
         }
@@ -230,9 +230,9 @@ impl World {
         }
 
         draft.acted = done.is_ok() && !action.only_asks();
-        self.close(&draft, watch);
+        self.close(&draft, observer);
         if done.is_ok() {
-            self.follow_up(action, id, watch);
+            self.follow_up(action, id, observer);
             self.forget_endings();
         }
         (id, done)
@@ -286,17 +286,17 @@ impl World {
         }
     }
 
-    fn carry_out_action<W: Watch>(&mut self, action: &Action, draft: &mut Draft, watch: &mut W) {
+    fn carry_out_action<W: Watch>(&mut self, action: &Action, draft: &mut Draft, observer: &mut W) {
         match action {
             Action::Crash { server } => self.crash(*server),
-            Action::Restart { server } => self.restart(*server, draft, watch),
+            Action::Restart { server } => self.restart(*server, draft, observer),
             Action::Pause { server } => self.servers[server.slot()].paused = true,
             Action::Resume { server } => self.resume(*server),
-            Action::StepDown { server } => self.on_server(*server, Input::SteppedDown, draft, watch),
+            Action::StepDown { server } => self.on_server(*server, Input::SteppedDown, draft, observer),
             Action::Propose { server, op } => {
                 let command = Command { client: 0, serial: 0, session: false, op: op.clone() };
                 let payload = Payload::Command(command.encode());
-                self.on_server(*server, Input::Proposed(vec![payload]), draft, watch);
+                self.on_server(*server, Input::Proposed(vec![payload]), draft, observer);
             }
             Action::Send { from, to, empty } => {
                 let node = &self.servers[from.slot()].node;
@@ -305,7 +305,7 @@ impl World {
                     false => node.send_for(*to, self.rules),
                 };
                 if let Some(effect) = effect {
-                    self.carry_out(*from, effect, draft, watch);
+                    self.carry_out(*from, effect, draft, observer);
                 }
             }
             Action::Hold { message } => self.network.hold(*message),
@@ -321,8 +321,8 @@ impl World {
             | Action::Heal
             | Action::LinkPreset { .. } => {
                 self.network.set_cuts(self.cuts_after(action));
-                if let Some(told) = &mut self.told {
-                    told.cuts = Some(Box::new(*self.network.cuts()));
+                if let Some(event) = &mut self.told {
+                    event.cuts = Some(Box::new(*self.network.cuts()));
                 }
             }
             Action::SetLink { from, to, link } => match (from, to) {
@@ -339,23 +339,23 @@ impl World {
             Action::SetOptions { options } => self.set_options(options),
             Action::SetRules { off } => self.rules = *off,
             Action::Manual { on } => self.manual = *on,
-            Action::Boot { server } => self.boot(*server, draft, watch),
+            Action::Boot { server } => self.boot(*server, draft, observer),
             Action::Change { change, at } => {
                 if let Ok(server) = self.asked(*at) {
-                    self.on_server(server, Input::ChangeAsked(*change), draft, watch);
+                    self.on_server(server, Input::ChangeAsked(*change), draft, observer);
                 }
             }
             Action::Transfer { to, at } => {
                 if let Ok(server) = self.asked(*at) {
-                    self.on_server(server, Input::TransferAsked(*to), draft, watch);
+                    self.on_server(server, Input::TransferAsked(*to), draft, observer);
                 }
             }
-            Action::Snapshot { server } => self.take_snapshot(*server, draft, watch),
+            Action::Snapshot { server } => self.take_snapshot(*server, draft, observer),
             Action::Tear { server } => {
                 self.servers[server.slot()].disk.tear(self.now_us);
                 self.crash(*server);
             }
-            Action::Wipe { server } => self.wipe(*server, draft, watch),
+            Action::Wipe { server } => self.wipe(*server, draft, observer),
             Action::Schedule { fault, every_us, for_us } => {
                 self.set_schedule(*fault, *every_us, *for_us, draft.id);
             }
@@ -389,10 +389,10 @@ impl World {
     }
 
     /// Processes the ordinary events that an action triggers, such as a timeout or a delivery.
-    fn follow_up<W: Watch>(&mut self, action: &Action, cause: EventId, watch: &mut W) {
+    fn follow_up<W: Watch>(&mut self, action: &Action, cause: EventId, observer: &mut W) {
         match action {
             Action::Fire { server, timer } => {
-                self.fire(*server, *timer, Some(cause), watch);
+                self.fire(*server, *timer, Some(cause), observer);
             }
             Action::Resume { server } => {
                 // Leases that ran out during the pause must expire before the server reads its waiting
@@ -400,20 +400,20 @@ impl World {
                 for timer in Timer::LEASES {
                     let over = |running: Running| running.fires_us <= self.now_us;
                     if self.servers[server.slot()].timer(timer).is_some_and(over) {
-                        self.fire(*server, timer, Some(cause), watch);
+                        self.fire(*server, timer, Some(cause), observer);
                     }
                 }
             }
             Action::Deliver { message } => {
                 if let Some(Packet { name, content, cause: sent_by, .. }) = self.network.take(*message) {
-                    self.deliver(name, content, [Some(sent_by), Some(cause)], watch);
+                    self.deliver(name, content, [Some(sent_by), Some(cause)], observer);
                 }
             }
             Action::Drop { message } => {
                 if let Some(Packet { name, content, cause: sent_by, .. }) = self.network.take(*message) {
                     let what = || What::Dropped { message: name, content, reason: DropReason::ByHand };
-                    let draft = self.begin(None, [Some(sent_by), Some(cause)], what, watch);
-                    self.close(&draft, watch);
+                    let draft = self.begin(None, [Some(sent_by), Some(cause)], what, observer);
+                    self.close(&draft, observer);
                 }
             }
             _ => {}
@@ -436,44 +436,45 @@ impl World {
         server.forget(node);
     }
 
-    fn restart<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
+    fn restart<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, observer: &mut W) {
         let options = self.options.for_server();
         let server = &mut self.servers[id.slot()];
-        draft.log_from = server.disk.durable.recover(self.rules, watch);
-        let node = Node::new(id, options, &server.disk.durable, self.rules, watch);
+        draft.log_from = server.disk.durable.recover(self.rules, observer);
+        let node = Node::new(id, options, &server.disk.durable, self.rules, observer);
         server.forget(node);
 
         server.up = true;
         draft.reborn = true;
-        self.on_server(id, Input::Started, draft, watch);
+        self.on_server(id, Input::Started, draft, observer);
     }
 
     /// A new server starts. It knows of no cluster until a leader sends it something.
-    fn boot<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
+    fn boot<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, observer: &mut W) {
         let durable = Durable::new(Configuration::NOBODY);
-        let node = Node::new(id, self.options.for_server(), &durable, self.rules, watch);
+        let node = Node::new(id, self.options.for_server(), &durable, self.rules, observer);
         self.servers.push(Server::new(node, Disk::new(self.setup.seed, id, durable)));
         let server = &mut self.servers[id.slot()];
         server.up = true;
 
         if draft.server.is_none() {
             draft.server = Some(id);
-            if let Some(told) = &mut self.told {
-                told.server = Some(id);
-                told.change = watch.compares().then(|| event::Change::none(server.tell()));
+            if let Some(event) = &mut self.told {
+                event.server = Some(id);
+                event.change = observer.compares().then(|| event::Change::none(server.tell()));
             }
             draft.reborn = true;
         }
 
-        self.on_server(id, Input::Started, draft, watch);
+        self.on_server(id, Input::Started, draft, observer);
     }
 
     /// Destroys a server's disk. Having forgotten its votes and entries, the server must not return under the
     /// same id (D3.8), so a new one boots. With that rule off, it restarts with an empty disk.
-    fn wipe<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
+    fn wipe<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, observer: &mut W) {
         self.crash(id);
         let first = self.setup.servers;
-        let itself = rules::guard(self.rules, watch, Rule::FreshIdentity, false, Some(id), None::<ServerId>);
+        let itself =
+            rules::guard(self.rules, observer, Rule::FreshIdentity, false, Some(id), None::<ServerId>);
         let server = &mut self.servers[id.slot()];
 
         if itself {
@@ -481,13 +482,13 @@ impl World {
             let known = id.number() <= first;
             let configuration = if known { Configuration::of_first(first) } else { Configuration::NOBODY };
             server.disk.replace(Durable::new(configuration));
-            self.restart(id, draft, watch);
+            self.restart(id, draft, observer);
             return;
         }
 
         server.retired = true;
         if let Some(next) = ServerId::new(self.servers.len() as u8 + 1) {
-            self.boot(next, draft, watch);
+            self.boot(next, draft, observer);
         }
     }
 
@@ -539,8 +540,8 @@ impl World {
 
     fn set_options(&mut self, options: &Options) {
         let old = std::mem::replace(&mut self.options, options.clone());
-        if let Some(told) = &mut self.told {
-            told.old_options = Some(Box::new(old));
+        if let Some(event) = &mut self.told {
+            event.old_options = Some(Box::new(old));
         }
 
         self.network.default = options.link;

@@ -76,8 +76,8 @@ impl World {
             Next::Wait => {}
             Next::Ask => self.ask(slot, draft),
             Next::Over => {
-                if let Some(told) = &mut self.told {
-                    told.finished = self.clients[slot].finished.back().cloned().map(Box::new);
+                if let Some(event) = &mut self.told {
+                    event.finished = self.clients[slot].finished.back().cloned().map(Box::new);
                 }
                 if self.clients[slot].begin(self.now_us, draft.id) {
                     self.ask(slot, draft);
@@ -87,22 +87,22 @@ impl World {
         self.agenda.put_clients(&self.clients);
     }
 
-    pub(super) fn wake<W: Watch>(&mut self, slot: usize, watch: &mut W) -> Option<EventId> {
+    pub(super) fn wake<W: Watch>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
         let most_us = self.patience_us();
         let call = self.clients[slot].call.as_ref()?;
         let (client, serial, timed_out) = (self.clients[slot].id, call.serial, call.asked);
         let causes = [Some(call.cause), None];
 
-        let mut draft = self.begin(None, causes, || What::Woke { client, serial, timed_out }, watch);
+        let mut draft = self.begin(None, causes, || What::Woke { client, serial, timed_out }, observer);
         let next = self.clients[slot].wake(self.servers.len() as u8, self.now_us, most_us);
         self.go_on(slot, next, &mut draft);
-        Some(self.close(&draft, watch))
+        Some(self.close(&draft, observer))
     }
 
     /// Starts a background client's next request. A busy client skips its turn.
-    pub(super) fn tick<W: Watch>(&mut self, slot: usize, watch: &mut W) -> EventId {
+    pub(super) fn tick<W: Watch>(&mut self, slot: usize, observer: &mut W) -> EventId {
         let client = self.clients[slot].id;
-        let mut draft = self.begin(None, [None; 2], || What::Ticked { client }, watch);
+        let mut draft = self.begin(None, [None; 2], || What::Ticked { client }, observer);
         let every_us = self.workload.map_or(self.options.workload_every_us, |workload| workload.every_us);
         self.clients[slot].tick_us = (every_us > 0).then(|| self.now_us + every_us);
 
@@ -115,7 +115,7 @@ impl World {
         }
 
         self.agenda.put_clients(&self.clients);
-        self.close(&draft, watch)
+        self.close(&draft, observer)
     }
 
     /// Returns a background client's next request.

@@ -20,17 +20,17 @@ impl World {
         command: Command,
         mode: ReadMode,
         draft: &mut Draft,
-        watch: &mut W,
+        observer: &mut W,
     ) {
         let server = &mut self.servers[id.slot()];
         match command {
             Command { op: Op::Get { key }, serial, .. } if mode != ReadMode::Log => {
                 let read = ReadId(u64::from(client.0) << 32 | u64::from(serial));
                 server.reads.insert(read, Read { client, serial, key });
-                self.on_server(id, Input::ReadAsked(read, mode), draft, watch);
+                self.on_server(id, Input::ReadAsked(read, mode), draft, observer);
             }
             command if server.node.transferring().is_some() => server.held.push((client, command)),
-            command => self.propose(id, client, &command, draft, watch),
+            command => self.propose(id, client, &command, draft, observer),
         }
     }
 
@@ -40,29 +40,29 @@ impl World {
         client: ClientId,
         command: &Command,
         draft: &mut Draft,
-        watch: &mut W,
+        observer: &mut W,
     ) {
         draft.request = Some((client, command.serial));
         let payload = Payload::Command(command.encode());
-        self.on_server(id, Input::Proposed(vec![payload]), draft, watch);
+        self.on_server(id, Input::Proposed(vec![payload]), draft, observer);
         draft.request = None;
     }
 
     /// Proposes the commands held back during a leadership transfer, once it is over. A server that is no
     /// longer the leader redirects their clients.
-    pub(super) fn go_on_with_held<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
+    pub(super) fn go_on_with_held<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, observer: &mut W) {
         let server = &mut self.servers[id.slot()];
         if server.held.is_empty() || server.node.transferring().is_some() {
             return;
         }
 
         for (client, command) in std::mem::take(&mut server.held) {
-            self.propose(id, client, &command, draft, watch);
+            self.propose(id, client, &command, draft, observer);
         }
     }
 
     /// Applies the log to the state machine, and answers the clients whose requests these were.
-    pub(super) fn apply<W: Watch>(&mut self, id: ServerId, upto: Index, event: EventId, watch: &mut W) {
+    pub(super) fn apply<W: Watch>(&mut self, id: ServerId, upto: Index, event: EventId, observer: &mut W) {
         while self.servers[id.slot()].applied < upto {
             let server = &mut self.servers[id.slot()];
             let index = server.applied.next();
@@ -72,7 +72,7 @@ impl World {
             let term = *term;
             let output = match payload {
                 Payload::Command(bytes) => decode(&mut self.applied, bytes).map(|command| {
-                    let once = is_once(&server.store, command, self.rules, watch);
+                    let once = is_once(&server.store, command, self.rules, observer);
                     let Applied { output, carried_out } = server.store.apply(index.0, command, once);
                     if carried_out && command.session {
                         let Command { client, serial, .. } = *command;
@@ -94,19 +94,19 @@ impl World {
     }
 
     /// Hands the server a snapshot of its state machine as it is now.
-    pub(super) fn take_snapshot<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, watch: &mut W) {
+    pub(super) fn take_snapshot<W: Watch>(&mut self, id: ServerId, draft: &mut Draft, observer: &mut W) {
         let server = &self.servers[id.slot()];
         let (index, data) = (server.applied, server.store.encode());
-        self.on_server(id, Input::SnapshotTaken(index, data), draft, watch);
+        self.on_server(id, Input::SnapshotTaken(index, data), draft, observer);
     }
 
     /// Replaces the state machine with a leader's snapshot. The results of requests that it covers are
     /// unknown here, so their clients time out and retry.
-    pub(super) fn restore<W: Watch>(&mut self, id: ServerId, snapshot: &Snapshot, watch: &mut W) {
+    pub(super) fn restore<W: Watch>(&mut self, id: ServerId, snapshot: &Snapshot, observer: &mut W) {
         let store = Store::decode(&snapshot.data).unwrap_or_default();
         let sessions = store.sessions().len() as u32;
         let server = &mut self.servers[id.slot()];
-        let kept = rules::choose(self.rules, watch, Rule::SnapshotCarriesSessions, sessions, 0);
+        let kept = rules::choose(self.rules, observer, Rule::SnapshotCarriesSessions, sessions, 0);
         server.store = if kept == sessions { store } else { store.without_sessions() };
 
         server.applied = snapshot.index;
@@ -138,7 +138,7 @@ fn decode<'a>(last: &'a mut Option<(Arc<[u8]>, Arc<Command>)>, bytes: &Arc<[u8]>
 }
 
 /// Whether a command is checked against its session, so that it takes effect at most once (D6.3).
-fn is_once<W: Watch>(store: &Store, command: &Command, rules: rules::Rules, watch: &mut W) -> bool {
+fn is_once<W: Watch>(store: &Store, command: &Command, rules: rules::Rules, observer: &mut W) -> bool {
     if !command.session {
         return false;
     }
@@ -146,5 +146,5 @@ fn is_once<W: Watch>(store: &Store, command: &Command, rules: rules::Rules, watc
     let session = store.sessions().get(&command.client);
     let fresh = session.is_some_and(|session| !session.ended && session.serial < command.serial);
     let known = session.map_or(0, |session| session.serial);
-    fresh || !rules::guard(rules, watch, Rule::Sessions, false, command.serial, known)
+    fresh || !rules::guard(rules, observer, Rule::Sessions, false, command.serial, known)
 }

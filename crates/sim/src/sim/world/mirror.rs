@@ -15,7 +15,8 @@ impl World {
     /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
     #[doc(hidden)]
     pub fn seat(&mut self, seats: ServerSet, guests: Arc<dyn Guests>) {
-        (self.seats, self.guests) = (seats, Some(guests));
+        self.seats = seats;
+        self.guests = Some(guests);
     }
 
     /// The servers whose code is not ours.
@@ -55,12 +56,12 @@ impl World {
         id: ServerId,
         input: &Input,
         draft: &mut Draft,
-        watch: &mut W,
+        observer: &mut W,
     ) {
         let call = Call { world: self, server: id, input, id: draft.id, event: self.told.as_ref() };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
-        if let Some(told) = &mut self.told {
-            told.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
+        if let Some(event) = &mut self.told {
+            event.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
         }
 
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
@@ -72,11 +73,11 @@ impl World {
         self.mirror(id, &report);
 
         if let Input::Proposed(payloads) = input {
-            self.carry_out(id, fate_of_command(id, payloads, &report), draft, watch);
+            self.carry_out(id, fate_of_command(id, payloads, &report), draft, observer);
         }
         for effect in report.effects {
             if !matches!(effect, Effect::Persist(_)) {
-                self.carry_out(id, effect, draft, watch);
+                self.carry_out(id, effect, draft, observer);
             }
         }
     }

@@ -55,28 +55,28 @@ impl World {
     }
 
     /// Carries out the next due injection or recovery.
-    pub(super) fn do_scheduled<W: Watch>(&mut self, watch: &mut W) -> Option<EventId> {
+    pub(super) fn do_scheduled<W: Watch>(&mut self, observer: &mut W) -> Option<EventId> {
         match self.schedules.take_due(self.now_us)? {
             Due::Ending(Ending { action, cause, .. }) => {
-                Some(self.act_because(&action, Some(cause), watch).0)
+                Some(self.act_because(&action, Some(cause), observer).0)
             }
-            Due::Schedule(schedule) => Some(self.bring_about(&schedule, watch)),
+            Due::Schedule(schedule) => Some(self.bring_about(&schedule, observer)),
         }
     }
 
     /// Injects a schedule's fault. If there is no target, the event shows the schedule's own action as
     /// refused.
-    fn bring_about<W: Watch>(&mut self, schedule: &Schedule, watch: &mut W) -> EventId {
+    fn bring_about<W: Watch>(&mut self, schedule: &Schedule, observer: &mut W) -> EventId {
         let action = match self.drawn(schedule) {
             Ok(action) => action,
             Err(refusal) => {
                 let what = || What::Acted { action: schedule.action(), refused: Some(refusal) };
-                let draft = self.begin(None, [Some(schedule.cause), None], what, watch);
-                return self.close(&draft, watch);
+                let draft = self.begin(None, [Some(schedule.cause), None], what, observer);
+                return self.close(&draft, observer);
             }
         };
 
-        let (id, done) = self.act_because(&action, Some(schedule.cause), watch);
+        let (id, done) = self.act_because(&action, Some(schedule.cause), observer);
         let undo = undo(&action).filter(|_| done.is_ok());
         if let Some((for_us, action)) = schedule.for_us.zip(undo) {
             let at_us = self.now_us + for_us;
