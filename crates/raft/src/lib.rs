@@ -72,6 +72,8 @@ pub use config::{Change, ChangeError, Configuration};
 pub use interface::{Effect, Input, Refused};
 pub use log::{Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Chunk, ConflictHint, Message, SnapshotOutcome};
+#[doc(hidden)]
+pub use mirror::{GuestTimer, MessageProtocol, ReportedTerm};
 pub use node::Node;
 pub use options::{Backtracking, Options, TimerRange};
 pub use persistence::{Durable, HardState, SnapshotWrite, Suffix, Write};

@@ -1,12 +1,15 @@
-//! Support for guests, which are servers that run somebody else's code: a node that only copies a guest's
-//! reported state, and a placeholder for message types that the guest invented. None of this is in the paper.
+//! Support for guests, which are servers that run somebody else's code. None of this is in the paper.
+//!
+//! A guest's node takes no steps: it only copies the state that the guest reports. Guests also have messages,
+//! timers and terms that our released types cannot express. Each is stored as a reserved value, which only
+//! this file knows.
 
 use super::log::Log;
 use super::message::{Body, Message};
 use super::node::Node;
 use super::persistence::HardState;
 use super::role::Role;
-use super::types::{Index, ReadId, Term};
+use super::types::{Index, ReadId, Term, Timer};
 
 impl Node {
     /// Copies a guest's reported state into this node. `disk` is the guest's durable log.
@@ -38,17 +41,95 @@ impl Node {
     }
 }
 
+/// The read that marks a message of a guest's own type. No node asks for it, so all ignore the reply.
+const UNKNOWN_READ: ReadId = ReadId(u64::MAX);
+
+/// The protocol that defines a message's type.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageProtocol {
+    /// One of Raft's RPCs.
+    Raft,
+    /// A type that only the sending guest knows. The body is a placeholder.
+    Unknown,
+}
+
 impl Body {
-    /// Stands for a message of a type that only its sender's code knows. No node asks for this read, so all ignore it.
+    /// The placeholder body of a message in [`MessageProtocol::Unknown`].
     #[doc(hidden)]
-    pub const UNKNOWN: Body = Body::ReadIndexReply { asked: Term(0), read: ReadId(u64::MAX), index: None };
+    pub const UNKNOWN: Body = Body::ReadIndexReply { asked: Term(0), read: UNKNOWN_READ, index: None };
 }
 
 impl Message {
+    /// Returns whether this is one of Raft's messages or a guest's own.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn protocol(&self) -> MessageProtocol {
+        match self.body {
+            Body::ReadIndexReply { read: UNKNOWN_READ, .. } => MessageProtocol::Unknown,
+            _ => MessageProtocol::Raft,
+        }
+    }
+
     /// Whether only its sender's code knows its type.
     #[doc(hidden)]
     #[must_use]
     pub fn is_unknown(&self) -> bool {
-        matches!(self.body, Body::ReadIndexReply { read: ReadId(u64::MAX), .. })
+        self.protocol() == MessageProtocol::Unknown
+    }
+}
+
+/// The term of a log entry, which a guest may not reveal.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReportedTerm {
+    /// The entry's real term.
+    Known(Term),
+    /// The guest reports only the commands that it applies.
+    Unknown,
+}
+
+impl ReportedTerm {
+    /// No real entry has term 0.
+    const RESERVED: Term = Term(0);
+
+    /// Interprets the term that is stored in a log entry.
+    #[must_use]
+    pub fn of(stored: Term) -> ReportedTerm {
+        if stored == ReportedTerm::RESERVED { ReportedTerm::Unknown } else { ReportedTerm::Known(stored) }
+    }
+
+    /// Returns the term to store in a log entry.
+    #[must_use]
+    pub fn to_term(self) -> Term {
+        match self {
+            ReportedTerm::Known(term) => term,
+            ReportedTerm::Unknown => ReportedTerm::RESERVED,
+        }
+    }
+}
+
+/// The kinds of timer that a guest can set.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GuestTimer {
+    /// The election timeout.
+    Election,
+    /// The heartbeat interval.
+    Heartbeat,
+    /// The earliest of the timers that the guest has defined itself.
+    Custom,
+}
+
+impl GuestTimer {
+    /// Returns the simulator's timer that runs for this one. A guest's node never checks its quorum, so that
+    /// timer is free.
+    #[must_use]
+    pub const fn to_timer(self) -> Timer {
+        match self {
+            GuestTimer::Election => Timer::Election,
+            GuestTimer::Heartbeat => Timer::Heartbeat,
+            GuestTimer::Custom => Timer::Quorum,
+        }
     }
 }

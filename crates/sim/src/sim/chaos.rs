@@ -14,7 +14,7 @@ pub use hand::Hand;
 
 use super::action::Action;
 use super::options::{Link, Options};
-use super::rng::{Purpose, Seed, Shape, draw, within};
+use super::rng::{FaultChoice, Seed, Shape, within};
 use super::setup::Setup;
 use super::world::World;
 use crate::kv::Op;
@@ -296,14 +296,13 @@ impl Plan {
 /// choice is determined by the run's seed and its number of events.
 #[must_use]
 pub fn meddle(world: &World) -> Option<Action> {
-    // Not a draw of the world's: a purpose of the world with a subject that no link has.
-    let draw = |k| draw(world.setup().seed, Purpose::Latency, 1 << 16, world.events(), k);
+    let random = |k| FaultChoice::Message.sample(world.setup().seed, world.events(), k);
     let mut names: Vec<_> = world.network().packets().map(|packet| (packet.name, packet.held)).collect();
     crate::collections::sort(&mut names);
     let last = names.len().checked_sub(1)?;
-    let (message, held) = names[within(draw(0), 0, last as u64) as usize];
+    let (message, held) = names[within(random(0), 0, last as u64) as usize];
 
-    Some(match within(draw(1), 0, 5) {
+    Some(match within(random(1), 0, 5) {
         _ if held => Action::Release { message },
         0 => Action::Drop { message },
         1 => Action::Hold { message },

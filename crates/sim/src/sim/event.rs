@@ -50,22 +50,58 @@ pub struct Event {
     pub old_options: Option<Box<Options>>,
 }
 
+/// Whose code took a step.
+///
+/// [`Event`] is released and cannot gain a field, so this is stored as a reserved token in [`Event::wrote`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepSource {
+    /// The simulator, or our own Raft.
+    BuiltIn,
+    /// A guest that reports its whole state.
+    Guest,
+    /// A guest that is a [black box](super::World::is_black_box).
+    BlackBox,
+}
+
+/// Marks a guest's step. Our own nodes never use this token.
+const GUEST_TOKEN: Token = Token(0);
+/// Marks a black box's step. No run is long enough to reach this token.
+const BLACK_BOX_TOKEN: Token = Token(u32::MAX as u64);
+
 impl Event {
-    /// The write that the step of a black box names. No run is long enough to have it.
-    pub(crate) const BLACK_BOX: Token = Token(u32::MAX as u64);
+    /// Returns whose code took this step.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn source(&self) -> StepSource {
+        match self.wrote {
+            Some(GUEST_TOKEN) => StepSource::Guest,
+            Some(BLACK_BOX_TOKEN) => StepSource::BlackBox,
+            _ => StepSource::BuiltIn,
+        }
+    }
+
+    /// Marks a new event with the code that takes its step.
+    pub(super) fn set_source(&mut self, source: StepSource) {
+        self.wrote = match source {
+            StepSource::BuiltIn => None,
+            StepSource::Guest => Some(GUEST_TOKEN),
+            StepSource::BlackBox => Some(BLACK_BOX_TOKEN),
+        };
+    }
 
     /// Whether a [black box](super::World::is_black_box) takes this step.
     #[doc(hidden)]
     #[must_use]
     pub fn is_black_box_step(&self) -> bool {
-        self.wrote == Some(Event::BLACK_BOX)
+        self.source() == StepSource::BlackBox
     }
 
     /// Whether a guest takes this step. Such an event names the write 0, which no node of ours asks for.
     #[doc(hidden)]
     #[must_use]
     pub fn is_guest_step(&self) -> bool {
-        self.wrote == Some(Token(0)) || self.is_black_box_step()
+        self.source() != StepSource::BuiltIn
     }
 
     /// Creates an event that has no effects yet.

@@ -32,6 +32,8 @@ pub use bounds::SPAN_US_MAX;
 pub use client::{Call, Client, QUEUE_MAX, Wish};
 pub use content::{Answer, Content, DropReason};
 pub use disk::{Disk, Pending};
+#[doc(hidden)]
+pub use event::StepSource;
 pub use event::{
     Brief, Change, Digest, Event, EventId, Finished, Guards, Outcome, Sent, Stepped, TookEffect, What,
     vote_refused,
@@ -41,6 +43,8 @@ pub use names::{ClientId, Endpoint, PacketName};
 pub use net::{Network, Packet, cuts_between};
 pub use options::{Link, Options};
 pub use presets::{Cuts, LinkPreset, Places};
+#[doc(hidden)]
+pub use rng::FaultChoice;
 pub use rng::{Purpose, Seed, Shape, draw, happens, within};
 pub use schedule::{Ending, Schedule, Schedules};
 pub use server::{Read, Request, Running, Server, Waiting};

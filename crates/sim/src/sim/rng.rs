@@ -71,6 +71,31 @@ pub fn draw(seed: Seed, purpose: Purpose, subject: u64, moment: u64, k: u64) -> 
     Draws::new(seed, purpose).draw(subject, moment, k)
 }
 
+/// A random choice of the code that injects faults, as opposed to one of the world.
+///
+/// [`Purpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultChoice {
+    /// Which message in flight to perturb, and how.
+    Message,
+    /// The next actions of an adversary, or of a guest's fault run.
+    Actions,
+}
+
+impl FaultChoice {
+    /// Returns 64 pseudo-random bits for this choice, keyed by `moment` and `k`.
+    #[must_use]
+    pub fn sample(self, seed: Seed, moment: u64, k: u64) -> u64 {
+        // The codes of real links fit into one byte.
+        let subject = match self {
+            FaultChoice::Message => 1 << 16,
+            FaultChoice::Actions => 1 << 17,
+        };
+        draw(seed, Purpose::Latency, subject, moment, k)
+    }
+}
+
 /// A source of samples for one seed and purpose, which hashes those two only once.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Draws(u64);

@@ -51,22 +51,39 @@ impl Guests for Answers {
     }
 }
 
+/// The contents of a [`Start`], with the two uses of its text told apart.
+pub(super) enum StartKind<'a> {
+    NewCluster,
+    /// A cluster state in shorthand.
+    Shorthand(&'a str),
+    /// A cluster state and the steps of its guests, in this module's format.
+    WithGuests(&'a str),
+}
+
 impl Start {
-    /// Whether the run has guests, whose answers this holds.
+    pub(super) fn kind(&self) -> StartKind<'_> {
+        match self {
+            Start::Empty => StartKind::NewCluster,
+            Start::State(text) if text.starts_with(HEADER) => StartKind::WithGuests(text),
+            Start::State(text) => StartKind::Shorthand(text),
+        }
+    }
+
+    /// Whether the run has guests, whose recorded steps this holds.
     #[doc(hidden)]
     #[must_use]
     pub fn has_guests(&self) -> bool {
-        matches!(self, Start::State(text) if text.starts_with(HEADER))
+        matches!(self.kind(), StartKind::WithGuests(_))
     }
 
     /// Returns the initial cluster state in shorthand, without any guests' steps. `None` for a new cluster.
     #[doc(hidden)]
     #[must_use]
     pub fn shorthand(&self) -> Option<&str> {
-        match self {
-            Start::State(text) if self.has_guests() => text.lines().nth(1),
-            Start::State(text) => Some(text),
-            Start::Empty => None,
+        match self.kind() {
+            StartKind::WithGuests(text) => text.lines().nth(1),
+            StartKind::Shorthand(text) => Some(text),
+            StartKind::NewCluster => None,
         }
     }
 }
@@ -95,8 +112,8 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
 
 /// Parses the guests' steps in `start`. `None` if it has no guests or is damaged.
 pub(super) fn of(start: &Start) -> Option<Answers> {
-    match start {
-        Start::State(text) if start.has_guests() => read(text).ok(),
+    match start.kind() {
+        StartKind::WithGuests(text) => read(text).ok(),
         _ => None,
     }
 }

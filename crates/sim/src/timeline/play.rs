@@ -1,5 +1,6 @@
 //! Replays a recording for an observer, without the cost of the trace and digest of a [`Run`](super::Run).
 
+use super::answers::{self, StartKind};
 use super::{EVENTS_MAX, Recording, RecordingError, Stamp, Start};
 use crate::raft::Guard;
 use crate::sim::{Anyone, Audience, Setup, World, notation};
@@ -97,12 +98,10 @@ impl Start {
     /// If the setup or the starting state is invalid.
     pub fn world(&self, setup: &Setup) -> Result<World, RecordingError> {
         setup.check().map_err(RecordingError::Setup)?;
-        match self {
-            Start::Empty => Ok(World::new(setup)),
-            Start::State(text) if self.has_guests() => {
-                super::answers::world(setup, text).map_err(RecordingError::Start)
-            }
-            Start::State(text) => notation::parse(text)
+        match self.kind() {
+            StartKind::NewCluster => Ok(World::new(setup)),
+            StartKind::WithGuests(text) => answers::world(setup, text).map_err(RecordingError::Start),
+            StartKind::Shorthand(text) => notation::parse(text)
                 .and_then(|states| World::in_state(setup, &states))
                 .map_err(RecordingError::Start),
         }

@@ -12,7 +12,7 @@ use crate::sim::action::Action;
 use crate::sim::content::Content;
 use crate::sim::names::{ClientId, Endpoint, PacketName};
 use crate::sim::net::Packet;
-use crate::sim::rng::{Purpose, draw};
+use crate::sim::rng::FaultChoice;
 use crate::sim::world::World;
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -85,8 +85,7 @@ impl Hand {
     /// by the run's seed and its number of events.
     #[must_use]
     pub fn new(world: &World, more: bool) -> Hand {
-        // Not a draw of the world's: a purpose of the world with a subject that no link has.
-        let seed = draw(world.setup().seed, Purpose::Latency, 1 << 17, world.events(), 0);
+        let seed = FaultChoice::Actions.sample(world.setup().seed, world.events(), 0);
         let mut dice = Dice(Xoshiro256PlusPlus::seed_from_u64(seed));
 
         let left = dice.between(4, 24);

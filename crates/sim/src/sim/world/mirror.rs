@@ -6,9 +6,9 @@ use super::{Draft, Watch, World};
 use crate::i18n::{Said, say};
 use crate::raft::{
     Effect, Index, Input, Leadership, Log, Mode, Payload, Progress, Role, RoleName, ServerId, ServerSet,
-    Suffix, Token,
+    Suffix,
 };
-use crate::sim::Event;
+use crate::sim::event::StepSource;
 use std::sync::Arc;
 
 impl World {
@@ -33,7 +33,7 @@ impl World {
     }
 
     /// Whether the guests report only their terms, whether they lead, and what they apply. A node's log then holds
-    /// the applied commands, with 0 for their unknown terms, and the rest of its state means nothing.
+    /// the applied commands, with unknown terms, and the rest of its state means nothing.
     #[doc(hidden)]
     #[must_use]
     pub fn is_black_box(&self) -> bool {
@@ -61,7 +61,7 @@ impl World {
         let call = Call { world: self, server: id, input, id: draft.id, event: self.told.as_ref() };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
         if let Some(event) = &mut self.told {
-            event.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
+            event.set_source(if self.is_black_box { StepSource::BlackBox } else { StepSource::Guest });
         }
 
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
