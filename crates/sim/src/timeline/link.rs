@@ -7,6 +7,8 @@
 //! `#l1.` holds a lesson's text instead, and `#c1.` a learner's code.
 
 use crate::i18n::{Said, say};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use std::fmt;
@@ -147,7 +149,7 @@ fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
     };
 
     // Ignore punctuation copied from the surrounding text, such as a bracket or a full stop.
-    let letters = letters.trim_end_matches(|c| value(c).is_none());
+    let letters = letters.trim_end_matches(|c| !is_base64url(c));
     let bytes = decode(letters).map_err(|why| match why {
         LinkError::Foreign(character, place) => LinkError::Foreign(character, prefix_len + 1 + place),
         why => why,
@@ -161,42 +163,23 @@ fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
     String::from_utf8(json).map_err(|_| LinkError::Damaged)
 }
 
-/// The 64 letters of base64url.
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-/// Six bits of a letter.
-fn value(letter: char) -> Option<u32> {
-    let letter = u8::try_from(letter).ok()?;
-    LETTERS.iter().position(|&one| one == letter).map(|value| value as u32)
+fn is_base64url(character: char) -> bool {
+    character.is_ascii_alphanumeric() || matches!(character, '-' | '_')
 }
 
-/// Bytes in letters. Written out here: a library for it would cost the page five times as much.
 fn encode(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let bits = (0..3).fold(0, |bits, n| bits << 8 | usize::from(chunk.get(n).copied().unwrap_or(0)));
-        let letters = (0..=chunk.len()).map(|n| char::from(LETTERS[bits >> (18 - 6 * n) & 63]));
-        text.extend(letters);
-    }
-    text
+    URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// What [`encode`] has written, and nothing else.
+/// Decodes unpadded base64url.
 fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
-    let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut bits, mut count) = (0_u32, 0);
-    for (place, character) in (1..).zip(text.chars()) {
-        let letter = value(character).ok_or(LinkError::Foreign(character, place))?;
-        bits = bits << 6 | letter;
-        count += 6;
-        if count >= 8 {
-            count -= 8;
-            bytes.push((bits >> count) as u8);
-            bits &= (1 << count) - 1;
-        }
+    // The library reports bytes, but the user needs the first wrong character.
+    if let Some((position, character)) = (1..).zip(text.chars()).find(|&(_, c)| !is_base64url(c)) {
+        return Err(LinkError::Foreign(character, position));
     }
-    // Bits are left that make no byte: letters are missing.
-    if count == 6 || bits != 0 { Err(LinkError::CutOff) } else { Ok(bytes) }
+
+    // All other errors are leftover bits that make no whole byte.
+    URL_SAFE_NO_PAD.decode(text).map_err(|_| LinkError::CutOff)
 }
 
 /// Compresses a document's JSON into a URL fragment, without the `#`.
