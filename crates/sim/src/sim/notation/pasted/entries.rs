@@ -112,6 +112,10 @@ struct EntryFields {
 /// words.
 fn entries(log: &str) -> Vec<EntryFields> {
     let mut log = log.to_lowercase().replace("<-", "=").replace("->", " ");
+    // Keep the sign of a labelled term apart from a hyphen, as in `term-1`.
+    for label in ["term: -", "term = -", "term:-", "term=-", "term -"] {
+        log = log.replace(label, "t:-");
+    }
     for (long, short) in [("term", "t"), ("index", "i"), ("idx", "i")] {
         for sign in [": ", " = ", ":", "=", " ", ""] {
             log = log.replace(&format!("{long}{sign}"), short);
@@ -208,7 +212,11 @@ fn rewrite_fields(
         }
 
         let term = |entry: &EntryFields| {
-            let term = entry.term.or(entry.numbers.get(column).copied()).filter(|term| *term > 0);
+            // `numbers` holds no signs, so it must not supply the term of an entry with a negative field.
+            let is_negative =
+                entry.text.split([',', ':', ';']).map(str::trim).any(super::facts::starts_negative);
+            let unlabelled = if is_negative { None } else { entry.numbers.get(column).copied() };
+            let term = entry.term.or(unlabelled).filter(|term| *term > 0);
             term.map(Term)
                 .ok_or_else(|| say!("error-state-log", part = row.text.as_str(), text = entry.text.as_str()))
         };

@@ -2,15 +2,20 @@
 
 use super::super::read_number;
 use super::super::server_pattern::ServerPattern;
+use crate::i18n::{Said, say};
 use crate::raft::{Index, RoleName, Term};
 
 /// The role, term and commitIndex that the text gives for a server.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ServerFacts {
-    /// `Some(None)` if the server has crashed.
-    role: Option<Option<RoleName>>,
-    term: Option<Term>,
-    commit: Option<Index>,
+    role: Option<RoleName>,
+    /// Whether the text gave different roles, as in "follower of the leader".
+    has_conflicting_roles: bool,
+    /// A crash overrides any role: a "crashed leader" does not lead.
+    is_crashed: bool,
+    term: Option<i64>,
+    /// As written, in the text's own numbering of entries.
+    commit: Option<i64>,
 }
 
 const TERM: [&str; 5] = ["term", "currentterm", "curterm", "任期", "当前任期"];
@@ -21,6 +26,7 @@ const FIELDS: [&str; 5] = ["role", "state", "status", "current", "角色"];
 const FILLERS: [&str; 13] =
     ["in", "of", "for", "the", "new", "is", "at", "with", "index", "log", "logs", "entries", "日志"];
 
+/// Parses the name of a role. `Some(None)` means that the server has crashed.
 pub(super) fn role(word: &str) -> Option<Option<RoleName>> {
     match word.to_lowercase().as_str() {
         "leader" | "领导者" => Some(Some(RoleName::Leader)),
@@ -66,6 +72,39 @@ fn split_digits(word: &str) -> (&str, &str) {
     word.split_at(word.trim_end_matches(|letter: char| letter.is_ascii_digit()).len())
 }
 
+/// Whether `text` begins with a minus sign and a digit.
+pub(super) fn starts_negative(text: &str) -> bool {
+    text.strip_prefix(['-', '−', '–']).is_some_and(|rest| rest.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+/// Splits text into lowercase words and signed numbers. A dash that follows a word, as in `term-2`, is a hyphen.
+fn tokenize(text: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    for (at, letter) in text.char_indices() {
+        if letter.is_alphanumeric() || letter == '_' {
+            spaced.push(letter);
+        } else if starts_negative(&text[at..]) && !text[..at].ends_with(char::is_alphanumeric) {
+            spaced.push_str(" -");
+        } else {
+            spaced.push(' ');
+        }
+    }
+
+    let mut tokens = Vec::new();
+    for word in spaced.split_whitespace() {
+        match split_digits(word) {
+            ("" | "-", _) | (_, "") => tokens.push(word),
+            (letters, digits) => tokens.extend([letters, digits]),
+        }
+    }
+    tokens.iter().map(|token| token.replace('_', "").to_lowercase()).collect()
+}
+
+fn read_signed(token: &str) -> Option<i64> {
+    read_number(token.trim_start_matches('-'))?;
+    token.parse().ok()
+}
+
 impl ServerFacts {
     /// Parses each part of a comma-separated list. Parts with unknown words go to `ignored`.
     pub(super) fn read_list(&mut self, list: &str, ignored: &mut Vec<String>) {
@@ -79,17 +118,15 @@ impl ServerFacts {
 
     /// Returns these facts plus those in `text`, or `None` if `text` has unknown words.
     pub(super) fn with(mut self, text: &str) -> Option<ServerFacts> {
-        let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').map(split_digits);
-        let words = words.flat_map(|(letters, digits)| [letters, digits]).filter(|word| !word.is_empty());
-        let mut words = words.map(|word| word.replace('_', "").to_lowercase());
+        let mut words = tokenize(text).into_iter();
         while let Some(word) = words.next() {
             let mut number =
-                || words.find(|word| !is_among(word, &[&FILLERS])).and_then(|it| read_number(&it));
+                || words.find(|word| !is_among(word, &[&FILLERS])).and_then(|it| read_signed(&it));
             match role(&word) {
-                Some(role) => self.role = Some(role),
-                None if word == "l" => self.role = Some(Some(RoleName::Leader)),
-                None if word == "t" || is_among(&word, &[&TERM]) => self.term = Some(Term(number()?)),
-                None if is_among(&word, &[&COMMIT]) => self.commit = Some(Index(number()?)),
+                Some(role) => self.add_role(role),
+                None if word == "l" => self.add_role(Some(RoleName::Leader)),
+                None if word == "t" || is_among(&word, &[&TERM]) => self.term = Some(number()?),
+                None if is_among(&word, &[&COMMIT]) => self.commit = Some(number()?),
                 None if word == "s" || is_among(&word, &[&FILLERS, &FIELDS]) => {}
                 None => return None,
             }
@@ -97,9 +134,36 @@ impl ServerFacts {
         Some(self)
     }
 
-    pub(super) fn apply(&self, pattern: &mut ServerPattern) {
-        pattern.role = self.role.unwrap_or(pattern.role);
-        pattern.term = self.term.or(pattern.term);
-        pattern.commit = self.commit.or(pattern.commit);
+    /// Records a role, or a crash for `None`.
+    pub(super) fn add_role(&mut self, role: Option<RoleName>) {
+        if role.is_none() {
+            self.is_crashed = true;
+        } else {
+            self.has_conflicting_roles |= self.role.is_some() && self.role != role;
+            self.role = role;
+        }
+    }
+
+    /// Writes these facts into `pattern`. `first_index` is the index that the text gives to the first entry.
+    pub(super) fn apply(&self, pattern: &mut ServerPattern, first_index: u64) -> Result<(), Said> {
+        if self.has_conflicting_roles {
+            return Err(say!("error-state-two-roles", server = pattern.label()));
+        }
+        pattern.role = if self.is_crashed { None } else { self.role.or(pattern.role) };
+
+        if let Some(term) = self.term {
+            let term = u64::try_from(term)
+                .map_err(|_| say!("error-state-negative-term", server = pattern.label()))?;
+            pattern.term = Some(Term(term));
+        }
+
+        if let Some(commit) = self.commit {
+            // Where indexes start at 0, a commitIndex of -1 means that nothing is committed.
+            let commit = if first_index == 0 { commit + 1 } else { commit };
+            let commit = u64::try_from(commit)
+                .map_err(|_| say!("error-state-negative-commit", server = pattern.label()))?;
+            pattern.commit = Some(Index(commit));
+        }
+        Ok(())
     }
 }

@@ -12,7 +12,7 @@ use super::server_pattern::ServerPattern;
 use super::{read_number, spelling};
 use crate::collections::sort_by_key;
 use crate::i18n::{Said, all, say};
-use crate::raft::{MAX_SERVERS, ServerId, Term};
+use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
 use crate::spelling::shortened_to;
 use row::ServerRow;
 
@@ -91,17 +91,93 @@ fn read_server(server: ServerId, row: &ServerRow, first_index: u64) -> Result<Se
     let mut pattern = spelling::read_server(server, &part, (name, log), &[])?;
     pattern.label =
         Some(if own_number(row).is_some() { row.label.to_ascii_uppercase() } else { row.label.clone() });
-    row.facts.apply(&mut pattern);
 
-    if let Some(entries) = pattern.entries.as_mut().filter(|_| first_index > 1) {
+    if first_index > 1
+        && let Some(entries) = &mut pattern.entries
+    {
         let total = first_index - 1 + entries.len() as u64;
         if total > spelling::ENTRIES_MAX as u64 {
             return Err(say!("error-state-entries", server, entries = total, most = spelling::ENTRIES_MAX));
         }
         entries.splice(..0, (1..first_index).map(|_| Term(1)));
     }
-    if let Some(commit) = pattern.commit.as_mut().filter(|_| first_index == 0) {
+    if first_index == 0
+        && let Some(commit) = &mut pattern.commit
+    {
         *commit = commit.next();
     }
+
+    // A role letter must agree with a role in words. Without a letter, follower is only the default.
+    let mut facts = row.facts;
+    if pattern.role != Some(RoleName::Follower) || log.starts_with(['F', 'f']) {
+        facts.add_role(pattern.role);
+    }
+    facts.apply(&mut pattern, first_index)?;
     Ok(pattern)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the first server in shorthand, or the error.
+    fn first_server(text: &str) -> String {
+        read(text).map_or_else(String::from, |(servers, _)| servers[0].filled().to_string())
+    }
+
+    #[test]
+    fn commit_index_minus_one_commits_nothing_if_indexes_start_at_zero() {
+        for (commit, expected) in [("-1", "S1:L1 11"), ("−1", "S1:L1 11"), ("0", "S1:L1 11 c1")] {
+            let text = format!("index: 0 1\nS1 (leader, term 1, commitIndex={commit}): 1 1\nS2: -\nS3: -");
+            assert_eq!(first_server(&text), expected);
+        }
+    }
+
+    #[test]
+    fn other_negative_numbers_are_refused() {
+        for (text, expected) in [
+            ("S1 (commitIndex=-1): 1 1", "S1 has a negative commitIndex"),
+            ("S1: term=1, log=[1, 1], commitIndex: -1", "S1 has a negative commitIndex"),
+            ("index: 0 1\nS1 (commit -2): 1 1", "S1 has a negative commitIndex"),
+            ("S1 (term -2): 1 1", "S1 has a negative term"),
+            ("S1: -1 1 2", "not a log"),
+            ("S1: (0,-1) (1,1) (2,1)", "not a log"),
+            ("S1: [{term: -1}, {term: 1}, {term: 1}]", "not a log"),
+        ] {
+            let result = first_server(text);
+            assert!(result.contains(expected), "{text}: {result}");
+        }
+    }
+
+    #[test]
+    fn hyphens_and_dashes_are_not_signs() {
+        for text in ["S1 (term-2): 1 1", "S1 (term - 2): 1 1", "S1 - 1 1 (term 2)", "S1 (term 2): 1-1"] {
+            assert_eq!(first_server(text), "S1:F2 11", "{text}");
+        }
+    }
+
+    #[test]
+    fn a_crashed_leader_is_crashed() {
+        for text in [
+            "S1 (crashed leader): 1 3",
+            "S1 (leader, down): 1 3",
+            "S1 (leader): x 1 3",
+            "Leader (crashed): 1 3",
+        ] {
+            assert_eq!(first_server(text), "S1:x3 13", "{text}");
+        }
+    }
+
+    #[test]
+    fn two_different_roles_are_refused() {
+        for row in [
+            "S2 (term 2, follower of the leader): 1 2",
+            "S2 (candidate): 1 2  <- leader",
+            "S2 (leader): F2 1 2",
+        ] {
+            let result = first_server(&format!("S1: 1 2\n{row}"));
+            assert!(result.contains("S2 has more than one role"), "{row}: {result}");
+        }
+        assert_eq!(first_server("S1 (leader): L2 1 2  <- leader"), "S1:L2 12");
+    }
 }

@@ -115,7 +115,10 @@ fn head_end(rest: &str) -> Option<usize> {
 /// Moves words before and after the entries into the facts, or to `ignored`.
 fn take_facts(row: &mut ServerRow, has_named_entries: bool, ignored: &mut Vec<String>) {
     let is_entry = |text: &str| has_named_entries && named_terms(text) > 0;
-    let mut log = row.log.trim_start_matches(['-', '>', '→']).trim();
+    let mut log = row.log.as_str();
+    if !facts::starts_negative(log) {
+        log = log.trim_start_matches(['-', '>', '→']).trim();
+    }
     if log.is_empty() {
         return;
     }
