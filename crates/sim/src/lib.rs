@@ -1,5 +1,5 @@
 //! A Raft cluster in virtual time. [`sim`] has the network, disks, servers and clients, [`kv`] the replicated store, [`check`]
-//! the properties that must hold, and [`timeline`] runs as data that can be stored and replayed.
+//! the properties that must hold, and [`timeline`] the recording and replay of runs.
 //!
 //! ```
 //! use wavetank_sim::{kv::Op, sim::Action, sim::Setup, timeline::Run};

@@ -1,6 +1,6 @@
-//! Where two features meet, a cluster stays available: a healthy leader is not deposed, a transfer ends with a
-//! leader, a change that can't be made is aborted with a word, and every request is answered. `tests/storms/seams.rs`
-//! looks for such faults in storms; here each that was found has a test of its own.
+//! Regression tests for availability when features are combined: a healthy leader is not deposed, a transfer
+//! ends with a leader, an impossible change is aborted with a reason, and every request is answered.
+//! `tests/storms/seams.rs` searches for such bugs with random faults.
 
 use crate::common;
 
@@ -22,7 +22,7 @@ fn checked() -> Options {
     Options { check_quorum: true, ..noop() }
 }
 
-/// A world in which nobody disturbs a healthy leader.
+/// Returns options that protect a healthy leader from disruption.
 fn guarded() -> wavetank::sim::Options {
     wavetank::sim::Options {
         noop: true,
@@ -52,7 +52,8 @@ fn settled(options: Options, voters: &str) -> Bench {
     bench
 }
 
-/// That follower has everything up to there. What comes of it, all writes done.
+/// Makes a follower acknowledge all entries up to `upto`. Returns the leader's effects after its writes
+/// finish.
 fn stored(bench: &mut Bench, from: u8, upto: u64) -> Vec<String> {
     let mut told = bench.sync_all();
     told.extend(bench.receive(from, 2, success(2, 0, upto)));
@@ -109,7 +110,7 @@ fn what_was_heard_before_the_check_was_switched_on_does_not_count() {
     assert_eq!(bench.node.role().name(), RoleName::Follower, "the answers are older than the check");
 }
 
-/// At many moments of an election timeout.
+/// Tries many offsets within an election timeout.
 #[test]
 fn joint_changes_depose_no_healthy_leader() {
     for (servers, voters) in [(5, "145"), (6, "456"), (7, "14567")] {
@@ -323,7 +324,7 @@ fn a_server_that_is_caught_up_is_not_counted_as_slow_while_its_change_waits() {
     assert_eq!(*bench.node.configuration(), of("1234"));
 }
 
-// The no-op that is switched on (§8).
+// Switching the no-op on during a term (§8).
 
 #[test]
 fn a_leader_without_an_entry_of_its_own_term_appends_the_no_op_that_is_switched_on() {
@@ -499,7 +500,7 @@ fn the_sentence_says_that_a_removed_leader_hands_over() {
     assert!(text.contains(&format!("{old} {expected}")), "{text}");
 }
 
-/// How long nobody leads when the leader is removed, in µs.
+/// Returns the time without a leader after the leader is removed, in µs.
 fn gap_us(seed: u64, hand_over_on_removal: bool) -> u64 {
     let options = wavetank::sim::Options { noop: true, hand_over_on_removal, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(5, seed) }).unwrap();
@@ -528,7 +529,8 @@ fn a_server_can_refuse_its_vote_in_silence() {
     let answers = |silent_refusal| {
         let options = Options { silent_refusal, stickiness: true, ..options() };
         let mut bench = Bench::of(options, of("1234"), 4, "3");
-        // An older log, a good one, another one in the same term, an older term; then there is a leader.
+        // Requests with a stale log, a good log, a second candidate in the same term, and a stale term. Then
+        // a leader appears.
         let mut told = bench.receive(2, 5, vote_request(2, 9));
         told.extend(bench.receive(3, 5, vote_request(3, 1)));
         told.extend(bench.receive(4, 5, vote_request(3, 1)));

@@ -1,7 +1,7 @@
-//! The recordings of broken rules replay natively to a list that is kept; the tests of the package for
-//! JavaScript hold WebAssembly against the same list.
+//! Compares native replays of the recordings of broken rules with a golden list. The JavaScript package's
+//! tests compare WebAssembly with the same list.
 //!
-//! Made anew by `WAVETANK_GOLDEN=write cargo test --test it sim::broken_digests::`.
+//! Regenerate it with `WAVETANK_GOLDEN=write cargo test --test it sim::broken_digests::`.
 
 use std::fs;
 use std::path::Path;
@@ -26,7 +26,7 @@ fn the_recordings_of_broken_rules_have_the_digests_that_are_kept() {
     assert_eq!(now, kept);
 }
 
-/// A recording's name, its digest, and the first promise that falls in it.
+/// Returns a recording's name, digest and first violated property.
 fn line(root: &Path, name: &str) -> String {
     let text = fs::read_to_string(root.join(format!("static/broken/{name}.json"))).expect("it can be read");
     let run = Run::replay(&Recording::from_json(&text).expect("it is a recording")).expect("it makes a run");

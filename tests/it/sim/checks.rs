@@ -1,5 +1,5 @@
-//! What the checks say when a promise falls: which one, the servers, the place, the values and the events
-//! that make it so. And what only looks like it, where nothing falls.
+//! Tests what the checker reports for each violation (property, servers, index, values and events), and that
+//! near misses are not reported.
 
 use crate::common;
 
@@ -15,7 +15,7 @@ const THREE: &str = "S1:F1 1 / S2:F1 1 / S3:F1 1";
 /// Three servers, the first of which leads.
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
 
-/// A recording that ships, of a rule that is off.
+/// Replays the bundled recording for a broken rule.
 fn shipped(name: &str) -> Run {
     let file = format!("{}/static/broken/{name}.json", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(&file).expect("the recording ships");
@@ -23,7 +23,7 @@ fn shipped(name: &str) -> Run {
     Run::replay(&recording).expect("it makes a run")
 }
 
-/// By hand, from that state, without these rules.
+/// Starts a run in manual mode from a state, with these rules off.
 fn by_hand(start: &str, off: &[Rule]) -> Run {
     still(&without(&Setup::new(5, 1), off), start)
 }
@@ -34,7 +34,7 @@ fn fallen(run: &Run, property: Property) -> &Violation {
     found.unwrap_or_else(|| panic!("{property} is to fall: {:?}\n{}", run.violations(), story(run)))
 }
 
-/// What an event did to its server, as far as promises are about it: `S1 leads term 2`.
+/// Describes the part of an event that matters to the properties: `S1 leads term 2`.
 fn deed(event: &Event) -> String {
     let Some((server, change)) = event.server.zip(event.change.as_ref()) else { return "nothing".into() };
     let (was, is) = (*change.before, *change.after);
@@ -118,7 +118,7 @@ fn two_leaders_of_different_terms_are_allowed() {
 
 #[test]
 fn a_leader_that_changes_its_log_is_named_with_its_election() {
-    // No rule that is off brings a leader to this: the checker is told that it did.
+    // No broken rule makes a leader do this, so the test fakes the step for the checker.
     let mut run = by_hand(THREE, &[]);
     elect_by(&mut run, 1, &[2]);
     propose(&mut run, 1, "a");
@@ -265,7 +265,7 @@ fn a_commit_with_too_few_disks_is_named_with_what_is_on_each() {
         → S1 writes from 2 up to 2
         → S1 commits 2, applies 2";
     says(&shipped("commitAfterQuorum"), Property::DurableCommit, nobody_asked);
-    // S2 has it in memory alone.
+    // S2 has the entry only in memory.
     says(&shipped("replyAfterFsync"), Property::DurableCommit, nobody_asked);
     let learner = fallen(&shipped("learnersNotCounted"), Property::DurableCommit).sentence.to_string();
     let says = "while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}, non-voting {S4}.";
@@ -321,8 +321,8 @@ fn who_could_be_elected_without_a_committed_entry_is_named_with_who_would_vote_f
     says(&shipped("logSurvivesCrash"), Property::DurableCommit, forgotten);
 }
 
-/// By hand: S1 leads three servers and is on the way to lead S1, S4 and S5. S2 has the joint configuration,
-/// and its answer is on its way.
+/// In manual mode, S1 is changing its cluster of three to S1, S4 and S5. S2 has the joint configuration, and
+/// its reply is in flight.
 fn joining() -> Run {
     let mut run = by_hand(LED, &[]);
     replicate(&mut run, 1, 2);
@@ -339,7 +339,7 @@ fn joining() -> Run {
 #[test]
 fn in_joint_consensus_both_majorities_have_to_have_it() {
     let mut run = joining();
-    // For a moment the leader counts nobody.
+    // Briefly let the leader commit without a quorum.
     act(&mut run, Action::SetRules { off: Rules::without(&[Rule::CommitAfterQuorum]) });
     deliver(&mut run, 2, 1);
     assert_eq!(commit(&run, 1), 2);
@@ -366,7 +366,7 @@ fn whoever_lost_its_disk_after_it_had_answered_counts_and_votes_no_more() {
     settle(&mut run);
     deliver(&mut run, 2, 1);
     assert_eq!((commit(&run, 1), server(&run, 2).retired), (2, true));
-    // S3 alone lacks it, and needs S1.
+    // Only S3 lacks the entry, and it needs S1's vote.
     assert_eq!(run.violations(), []);
 }
 
@@ -388,7 +388,7 @@ fn a_second_vote_is_named_with_the_first() {
     assert_eq!(itself, "S1 voted twice in term 2: for itself and for S3.");
 }
 
-/// By hand: S2 votes for S1, crashes before that is on its disk, and then votes for S3 in the same term.
+/// S2 votes for S1, crashes before the vote is durable, and then votes for S3 in the same term.
 fn vote_twice(off: &[Rule]) -> Run {
     let mut run = by_hand(THREE, off);
     time_out(&mut run, 1);
@@ -407,7 +407,7 @@ fn vote_twice(off: &[Rule]) -> Run {
 #[test]
 fn a_vote_that_nobody_heard_of_may_be_lost_in_a_crash() {
     assert_eq!(vote_twice(&[]).violations(), []);
-    // The same, but somebody was told before it was on the disk.
+    // This time S2 sends its vote before it is durable.
     assert_eq!(broken(&vote_twice(&[Rule::ReplyAfterFsync])), [Property::OneVote]);
 }
 
@@ -523,7 +523,7 @@ fn increment() -> Op {
     Op::Increment { key: "x".into() }
 }
 
-/// In time: the client's command is done, the answer is lost, and the client asks again.
+/// The client's command is applied, the answer is lost, and the client retries.
 fn asked_twice(sessions: bool) -> Run {
     let mut setup = Setup::new(3, 1);
     setup.options.sessions = sessions;
@@ -569,7 +569,7 @@ fn a_command_that_is_applied_on_every_server_and_once_more_after_a_restart_took_
     }
     assert_eq!(server(&run, 3).store.get("x"), Some("1"));
     assert_eq!(run.violations(), []);
-    // The checker was told of the effect, each time.
+    // Each execution was reported to the checker.
     let index = Index(3);
     let twice = [TookEffect { index: index.next(), client: ClientId(1), serial: 2 }];
     let event = EventId(run.world().events() - 1);
@@ -587,7 +587,7 @@ fn a_command_that_is_applied_on_every_server_and_once_more_after_a_restart_took_
     assert_eq!(checker.violations().len(), 1);
 }
 
-// All of them.
+// All properties together.
 
 #[test]
 fn what_is_wrong_from_the_start_is_dated_at_the_first_event() {

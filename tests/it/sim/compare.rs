@@ -1,4 +1,4 @@
-//! Two runs side by side: up to where they are the same, and what differs.
+//! Tests the comparison of two runs: where they diverge, and how their final states differ.
 
 use crate::common;
 
@@ -153,7 +153,7 @@ fn branches_are_compared_from_where_they_part() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(12))]
 
-    /// A storm and the same storm with something left out of it part at the first action that is not the same.
+    /// A fault run and a copy with something removed diverge at the first differing action.
     #[test]
     fn storms_part_where_an_action_is_left_out(seed in 0..1000_u64, out in any::<prop::sample::Index>()) {
         let (setup, actions) = Plan::All.draw(seed, 3, 4_000_000, Rules::ALL_ON, |_| {});
@@ -170,7 +170,7 @@ proptest! {
         let comparison = compare(&whole, &less);
         let parting = comparison.parting.expect("an action is an event");
         let run = wavetank::timeline::Run::replay(&Recording { end: left_out.when, actions: whole.actions[..at].to_vec(), ..whole.clone() }).unwrap();
-        // What follows in its place may be the very same event, so they may part a little later.
+        // The next event may happen to equal the removed one, so the runs may diverge a little later.
         prop_assert!(parting.same >= run.world().events());
         prop_assert!(parting.first[0].is_some() && parting.first[0] != parting.first[1]);
     }

@@ -1,4 +1,4 @@
-//! One server's disk: its own range of how long a write takes, and a stall.
+//! Tests slow and stalled disks of single servers.
 
 use crate::common;
 
@@ -22,7 +22,7 @@ fn setup(change: impl Fn(&mut Options)) -> Setup {
     Setup { options, ..Setup::new(3, 1) }
 }
 
-/// S1 leads three servers, and everything that it said at the start is heard.
+/// S1 leads three servers, and its initial messages have arrived.
 fn led_with(setup: &Setup) -> Run {
     let mut run = state_with(setup, LED);
     wait(&mut run, 120);
@@ -45,7 +45,7 @@ fn durable(run: &Run, n: u8) -> u64 {
     server(run, n).node.durable_index().0
 }
 
-/// When the writes of a server became durable, in milliseconds from then on.
+/// Returns when a server's writes became durable, in milliseconds after `from_us`.
 fn synced_ms(run: &Run, n: u8, from_us: u64) -> Vec<u64> {
     let of = |event: &&std::sync::Arc<wavetank::sim::Event>| {
         event.server == Some(s(n)) && event.at_us >= from_us && matches!(event.what, What::Synced { .. })
@@ -102,7 +102,7 @@ fn the_range_of_one_disk_is_its_own_and_stays_through_crash_and_restart() {
     wait(&mut run, 400);
     assert_eq!(synced_ms(&run, 1, from_us), [2]);
     let (own, other) = (synced_ms(&run, 2, from_us), synced_ms(&run, 3, from_us));
-    // 10 to 15 ms on the way.
+    // The network adds 10 to 15 ms.
     assert!(matches!(own[..], [ms] if (50..=75).contains(&ms)), "{own:?}");
     assert!(matches!(other[..], [ms] if (12..=17).contains(&ms)), "{other:?}");
     act(&mut run, Action::SetDisk { server: s(2), lies: false, fsync: None });

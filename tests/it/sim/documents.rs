@@ -1,4 +1,5 @@
-//! Documents: a run with all its branches, as text and back; and what is refused, in which words.
+//! Tests that documents (runs with all their branches) round-trip through JSON, and the errors for invalid
+//! ones.
 
 use serde_json::{Value, json};
 use wavetank::raft::ServerId;
@@ -16,7 +17,7 @@ fn recording() -> Recording {
     Recording { actions, end, ..Recording::new(Setup::new(3, 7), Start::Empty) }
 }
 
-/// Two branches, with all that a document can have.
+/// Returns a document with two branches that uses every field.
 fn document() -> Document {
     let mut document = Document::of(recording());
     document.name = "Two leaders — “at last” <b>".into();
@@ -160,7 +161,7 @@ fn a_document_of_a_later_version_says_so_whatever_else_stands_in_it() {
     let text = r#"{"wavetank":3,"worlds":[{"seed":7.5}],"branches":"elsewhere"}"#;
     let why = Document::from_text(text).unwrap_err().to_string();
     assert!(why.contains("version 3") && why.contains("Reload the page"), "{why}");
-    // A recording within may be newer as well, with actions that nobody knows yet.
+    // A branch's recording may be newer too, with unknown actions.
     let mut newer: Value =
         serde_json::from_str(&changed("/branches/1/recording/semantics", json!(3))).unwrap();
     newer["branches"][1]["recording"]["actions"] = json!([{"when": {"atUs": 0}, "action": {"freeze": {}}}]);
@@ -179,7 +180,7 @@ fn a_document_with_too_many_actions_is_refused_before_all_of_it_is_read() {
     let actions = vec![action; DOCUMENT_ACTIONS_MAX / 4 + 1].join(",");
     let recording = start.replace(r#""actions":[]"#, &format!(r#""actions":[{actions}]"#));
     let branch = format!(r#"{{"recording":{recording}}}"#);
-    // What comes after the fourth is not even looked at.
+    // Parsing stops after the fourth branch.
     let text = format!(r#"{{"wavetank":1,"branches":[{branch},{branch},{branch},{branch},"and so on"]}}"#);
     let why = Document::from_text(&text).unwrap_err().to_string();
     assert!(why.contains("more than 200,000 actions across all branches"), "{why}");
@@ -196,7 +197,7 @@ fn what_is_no_run_at_all_is_told_from_a_broken_one() {
         assert!(why.contains("is incomplete") && why.contains("line 1 column"), "{text}: {why}");
         assert!(why.contains("It may have been cut off"), "{text}: {why}");
     }
-    // These are whole, and say something wrong: nothing was cut off.
+    // These texts are complete but invalid, so the error must not call them truncated.
     for text in [r#"{"format":1}"#, r#"{"format":"1"}"#, r#"{"wavetank":1,"branches":7}"#] {
         let why = Document::from_text(text).unwrap_err().to_string();
         assert!(why.contains("not a valid Wavetank") && why.contains("line 1 column"), "{text}: {why}");

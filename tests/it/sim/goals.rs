@@ -1,5 +1,5 @@
-//! The language of goals: its manual is right, it says where something is wrong, and it remembers what
-//! it has to and no more.
+//! Tests the goal language: the manual's examples, the positions in errors, and how much history a monitor
+//! keeps.
 
 use std::collections::BTreeSet;
 use wavetank::check::goal::{Goal, GoalError, Lookout, Memory, Scene, words};
@@ -22,7 +22,7 @@ impl Story {
         self.0.push((world, checker));
     }
 
-    /// What a lookout that saw all moments says at the last.
+    /// Evaluates the goal in the last state, with a monitor that has seen all states.
     fn says(&self, goal: &Goal) -> bool {
         let mut lookout = Lookout::new(goal.clone());
         (1..=self.0.len()).map(|upto| lookout.look(&Seen(&self.0[..upto]))).last().expect("there is a moment")
@@ -77,7 +77,7 @@ fn error(text: &str) -> GoalError {
     text.parse::<Goal>().map_or_else(|why| why, |goal| panic!("‘{text}’ is a goal: {goal}"))
 }
 
-/// The lines of the manual's examples: a goal, whether it holds, and what came before.
+/// Calls `each` for every example in the manual, with its goal, expected result and preceding states.
 fn manual(mut each: impl FnMut(&str, bool, &Story)) {
     let manual = include_str!("../../../docs/goals.md");
     let (mut story, mut inside) = (Story::default(), false);
@@ -284,7 +284,7 @@ fn who_can_win_is_decided_by_the_rules_in_force() {
     // A minority is up.
     assert!(!says("S1:F1 1 / S2:x1 / S3:x1", "canWin(S1)", &[]));
     assert!(says("S1:F1 1 / S2:x1 / S3:x1", "canWin(S1)", &[Rule::QuorumOfAll]));
-    // The term of the others does not matter: it stands again, in a later one.
+    // The others' terms do not matter: a server can start another election in a later term.
     assert!(says("S1:F1 1 / S2:L9 1 / S3:C7 1", "all s: canWin(s)", &[]));
     assert!(says("S1:F0", "canWin(S1)", &[]), "alone it needs nobody");
 }

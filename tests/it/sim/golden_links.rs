@@ -1,10 +1,9 @@
-//! Links open for ever: `tests/golden/links.txt` has links with what they came to when they were made. Lines may
-//! be added to that file, and none may ever change. A link of this meaning gives the same run. One of an earlier
-//! meaning runs by this one, and `tests/golden/links_of_earlier_meanings.txt` says of each whether it runs as it
-//! did, or from which event on it differs.
+//! Tests that old links keep opening. `tests/golden/links.txt` holds links with their original results; lines
+//! may be added, but never changed. A link with the current semantics must replay identically. For older
+//! ones, `tests/golden/links_of_earlier_meanings.txt` says whether and where they diverge.
 //!
-//! `WAVETANK_GOLDEN=write cargo test --test it sim::golden_links::` adds the links that are not in the first list yet, and
-//! makes the second anew: that list changes whenever a fault of the core is mended.
+//! `WAVETANK_GOLDEN=write cargo test --test it sim::golden_links::` adds missing links to the first list, and
+//! regenerates the second, which changes whenever a bug in the protocol is fixed.
 
 use crate::common::golden_links as golden;
 use crate::common::sessions;
@@ -18,20 +17,20 @@ use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Action, Options, Seed, Setup, chaos};
 use wavetank::timeline::{BranchData, Caption, Document, Opening, Recording, Run, Start};
 
-/// A setup whose options are told as in a file.
+/// Builds a setup from options in JSON.
 fn setup(servers: u8, seed: u64, options: serde_json::Value) -> Setup {
     let options: Options = serde_json::from_value(options).expect("these are options");
     Setup { options, ..Setup::new(servers, seed) }
 }
 
-/// A run with these things done 150 ms apart, and then a second of what follows.
+/// Applies these actions 150 ms apart, and then runs for another second.
 fn done(setup: &Setup, start: Start, actions: &[serde_json::Value]) -> Document {
     let mut run = Run::from_start(setup, start).expect("it makes a run");
     let mut marks = Vec::new();
     run.run_until(400_000);
     for action in actions {
         let action: Action = serde_json::from_value(action.clone()).expect("this is an action");
-        // What is refused is an event as well.
+        // Refused actions are recorded too.
         let _ = run.act(action);
         marks.push(mark(&run));
         run.run_until(run.world().now_us() + 150_000);
@@ -331,7 +330,7 @@ fn broken_rules() -> Vec<(String, Document)> {
     texts.map(read).to_vec()
 }
 
-/// A branch that left another one.
+/// Returns a document with a forked branch.
 fn branch() -> Document {
     let (plan, actions) = chaos::plan(Seed(9), 3, 2_000_000);
     let mut run = Run::new(&plan).expect("a plan makes a run");
@@ -357,7 +356,7 @@ fn branch() -> Document {
     document
 }
 
-/// Whether lists are to be made anew.
+/// Whether the golden lists should be regenerated.
 fn writes() -> bool {
     std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write")
 }
@@ -366,7 +365,7 @@ fn writes() -> bool {
 fn every_golden_link_opens_and_comes_to_the_digest_that_it_always_had_or_is_known_to_differ() {
     if writes() {
         let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/links_of_earlier_meanings.txt");
-        // Compared by the next run, which reads it in.
+        // The next run of the test compares against the new file.
         return std::fs::write(file, earlier()).expect("the list can be written");
     }
     all_open_and_come_to_the_same();
@@ -417,7 +416,7 @@ fn a_golden_link_holds_the_run_that_its_name_says() {
     assert_eq!(opened("session of 500").branches[0].recording.actions.len(), 500);
     let off = opened("every rule off").branches[0].recording.setup.rules_off;
     assert_eq!(off.off().count(), 55, "all that there were when it was made");
-    // All kinds of actions are somewhere.
+    // Every kind of action must occur in some link.
     let mut kinds = BTreeSet::new();
     for golden in links() {
         for stamped in Document::from_text(golden.link).unwrap().branches.remove(0).recording.actions {

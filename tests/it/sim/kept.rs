@@ -1,4 +1,4 @@
-//! Runs that are kept: the journal that brings a stored run up to date, and which runs make room for others.
+//! Tests saved runs: applying the journal to a saved run, and evicting old runs.
 
 use crate::common;
 
@@ -15,7 +15,7 @@ fn crash(ms: u64, server: u8) -> Stamped {
     Stamped { when: at(ms), action: Action::Crash { server: s(server) } }
 }
 
-/// A run of five servers that lasted so long, in which nothing was done.
+/// Returns a run of five servers that lasts `ms`, without actions.
 fn document(ms: u64) -> Document {
     let mut run = Run::new(&Setup::new(5, 7)).unwrap();
     run.run_until(ms * 1000);
@@ -73,7 +73,7 @@ fn actions_of_a_branch_that_nobody_could_note_are_not_put_into_another() {
     let journal = Journal { whole: Some((5, None)), actions, moment: None };
     let (run, line) = journal.clone().applied_to(Some((document(50), 3))).unwrap();
     assert_eq!((told(&run).0, line), (crashes(&[(60, "S1")]), 4));
-    // Once the branch is stored, they have a place.
+    // Once their branch is saved, the journal's actions apply.
     assert_eq!(told(&journal.applied_to(Some((document(50), 5))).unwrap().0).0, crashes(&[(70, "S2")]));
     let garbled =
         Journal { whole: Some((5, Some("{".into()))), actions: vec![(6, crash(70, 2))], moment: None };
@@ -124,7 +124,7 @@ fn what_was_written_by_nobody_who_knows_the_run_does_no_harm() {
     assert_eq!(journal(crash(u64::MAX / 2000, 1)).applied_to(stored()), None, "longer than a run can be");
 }
 
-/// `count` runs, the first one the oldest: the record of each is `record` with another time.
+/// Returns `count` copies of `record` with increasing times.
 fn runs(name: &str, count: u64, record: &Record) -> Vec<(String, Record)> {
     (0..count).map(|n| (format!("{name}{n}"), Record { stored_ms: n, ..record.clone() })).collect()
 }

@@ -1,5 +1,4 @@
-//! Linearizability: what can be put in an order and what can't, by hand; and the checker beside one that
-//! tries every order there is.
+//! Tests the linearizability checker on example histories, and against a brute-force search of all orders.
 
 use proptest::prelude::*;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -8,7 +7,7 @@ use wavetank::check::history::{Answer, Done, History, Operation};
 use wavetank::check::linearizability::{Failure, STEPS, Verdict, check};
 use wavetank::kv::{Op, Output, Store};
 
-// By hand. A line is an operation: client, key, what, call, return (`-`: none), and what came of it.
+// Example histories. An operation is: client, key, command, call time, return time (`-` for none) and result.
 
 /// `1 x put 1 0 5`, `2 x get 1 7 9` (`_`: nothing), `1 x cas 1 2 0 5 no 3` (found 3), `1 x incr 0 5 7`.
 fn history(text: &str) -> History {
@@ -141,7 +140,7 @@ fn a_failure_names_what_fits_nowhere_and_what_is_in_its_way() {
     assert!(found.sentence.ends_with("the value before it is nothing."), "{}", found.sentence);
 }
 
-/// Appends at the same time, and two reads of what they may have made: to the last letter, or not.
+/// Returns concurrent appends and two reads of their result, whose ending `last` may be right or wrong.
 fn appends_and_reads(last: &str) -> String {
     let appends = "abcdefgh".chars().map(|word| format!("1 x append {word} 0 99; "));
     appends.collect::<String>() + &format!("2 x get dcabhgef 100 101; 2 x get {last} 200 201")
@@ -155,16 +154,15 @@ fn without_steps_enough_nothing_is_claimed() {
     let wrong = appends_and_reads("dcabhgfe");
     assert_eq!(check(&history(&wrong), 5), Verdict::Undecided);
     assert!(matches!(check(&history(&wrong), STEPS), Verdict::No(_)));
-    // Where one key is wrong it does not matter that another takes long.
+    // A violation on one key is found even if another key is slow to check.
     let both = format!("{wrong}; 1 z put 2 0 5; 1 z get _ 6 7");
     let Verdict::No(failure) = check(&history(&both), 5) else { panic!("it is known of ‘z’") };
     assert_eq!(failure.key, "z");
 }
 
-// Every order there is.
+// The brute-force reference.
 
-/// Whether some order of the operations is right: tried out with the store itself, one order after the
-/// other, without any shortcut.
+/// Whether the history is linearizable, found by running every order on the real store.
 fn any_order(history: &History) -> bool {
     fn precedes(a: &Operation, b: &Operation) -> bool {
         let returned = |a: &Operation, call_us| a.done.as_ref().is_some_and(|done| done.at_us <= call_us);
@@ -216,8 +214,8 @@ impl Dice {
         }
     }
 
-    /// Operations that took effect one after the other, each at its moment, on one store; with calls and
-    /// returns around the moments, and some returns that never came. So there is an order.
+    /// Generates a linearizable history: runs operations in sequence on a store, puts calls and returns
+    /// around each, and drops some returns.
     fn of_a_witness(&mut self, operations: u64, keys: u64, clients: u64) -> History {
         let mut store = Store::default();
         let mut free_us = vec![0; clients as usize];
@@ -230,7 +228,7 @@ impl Dice {
                 continue;
             }
             if self.below(8) == 0 {
-                // Nobody answers. It takes effect now, or, as it happens, not at all.
+                // An unanswered operation randomly takes effect now or never.
                 if self.below(2) == 0 {
                     store.carry_out(&op);
                 }
@@ -255,7 +253,7 @@ impl Dice {
         history
     }
 
-    /// One thing in it is otherwise: an answer, a time, or two answers change places.
+    /// Corrupts a history by changing an answer or a time, or by swapping two answers.
     fn spoil(&mut self, history: &mut History) {
         let operations = &mut history.0;
         if operations.is_empty() {
@@ -348,9 +346,9 @@ fn a_compare_and_set_may_be_without_what_it_found() {
     let failed = written(r#""ok":false"#);
     assert_eq!(History::parse(&failed), Ok(history("1 x cas 1 2 8 9 no")));
     assert_eq!(history("1 x cas 1 2 8 9 no").to_json(), failed + "\n");
-    // One that wrote has found what it expected.
+    // A successful compare-and-set implies that it found the expected value.
     assert_eq!(History::parse(&written(r#""ok":true"#)), Ok(history("1 x cas 1 2 8 9 ok 1")));
-    // Null is what it found: nothing.
+    // A null output means that the key was absent.
     assert_eq!(History::parse(&written(r#""out":null,"ok":false"#)), Ok(history("1 x cas 1 2 8 9 no _")));
 }
 

@@ -1,5 +1,5 @@
-//! Histories that are hard to judge, and such as only look so: what a judge needs for them in steps and
-//! memory, that no key waits for another, and how a search ends before its end.
+//! Tests the linearizability checker's time and memory on hard histories, that one key does not block
+//! another, and how a search stops early.
 
 use wavetank::check::history::{Answer, Done, History, Operation};
 use wavetank::check::linearizability::{BYTES, Bound, Bounds, Judgement, Verdict, judge};
@@ -57,9 +57,8 @@ fn steps(steps: u64) -> Bounds {
     Bounds { steps, ..Bounds::default() }
 }
 
-/// Of words that are appended side by side, a write hides those before it. No choice of them makes a text of
-/// odd length: all but one are of even length, and that one came before the write was asked for. Nothing
-/// shorter than trying all choices shows that.
+/// Builds a history that needs exhaustive search. A put overwrites some subset of concurrent appends, and no
+/// subset leaves a text of odd length: the only word of odd length was appended before the put was called.
 fn subset_sums(words: usize) -> Vec<Operation> {
     let mut operations = vec![answered(append("x"), 0, 1, Output::Done)];
     operations.push(answered(put(""), 10, 99, Output::Done));
@@ -72,17 +71,17 @@ fn subset_sums(words: usize) -> Vec<Operation> {
 fn unanswered_operations_are_taken_only_where_an_answer_needs_them() {
     for n in [1, 5, 20, 2000_u64] {
         let read_back = || (0..n).map(|at| get(n - at, 100_000 + 10 * at));
-        // Each one is written just before it is read.
+        // Each unanswered put must take effect just before its value is read.
         let puts = (1..=n).map(|value| unanswered(put(value), value)).chain(read_back());
-        // Each one is made of the one before.
+        // Each compare-and-set depends on the previous one.
         let swaps = (1..n).map(|value| unanswered(cas(value + 1, value), value));
         let swaps = swaps.chain([unanswered(put(n), 0)]).chain(read_back());
-        // Of as many words that are alike one is needed for each letter.
+        // Each letter that is read needs one of many identical appends.
         let words = (0..n).map(|at| unanswered(append("y"), at));
         let words = words.chain([get("y".repeat(n as usize), 100_000)]);
         let counts = (0..n).map(|at| unanswered(Op::Increment { key: KEY.into() }, at));
         let counts = counts.chain([get(n, 100_000)]);
-        // None is needed at all.
+        // None of the unanswered puts needs to take effect.
         let none = (1..=n).map(|value| unanswered(put(value), value));
         let none = none.chain([answered(put("z"), 100_000, 100_001, Output::Done), get("z", 200_000)]);
         let kinds: [(&str, Vec<Operation>); 5] = [
@@ -169,7 +168,7 @@ fn what_is_made_only_after_it_was_read_is_refuted_at_once_and_what_is_made_in_ti
     }
     let counted = |call_us| vec![unanswered(Op::Increment { key: KEY.into() }, call_us), get("1", 50)];
     assert!(refuted(&counted(60)) && !refuted(&counted(40)));
-    // A compare-and-set that is known to have failed makes nothing.
+    // A compare-and-set that is known to have failed writes no value.
     let mut failed = answered(cas("1", "a"), 0, 1, Output::Done);
     failed.done = Some(Done { at_us: 1, answer: Answer::Mismatch });
     assert!(refuted(&[failed, get("a", 50)]));
@@ -280,7 +279,7 @@ fn who_watches_can_end_it_and_learns_how_far_it_came() {
 
 #[test]
 fn reads_and_writes_that_are_alike_cost_no_trying() {
-    // Whichever of them comes first, nothing ever shows it.
+    // No read reveals the order of these operations.
     let n = 300;
     let writes = (0..n).map(|at| answered(put(format!("v{at}")), at, 10_000 + at, Output::Done));
     let reads = (0..n).map(|at| answered(Op::Get { key: KEY.into() }, at, 20_000, Output::Value(None)));

@@ -1,5 +1,5 @@
-//! The judge of histories beside one that goes through everything that can have happened, over thousands of
-//! small random histories with many operations that nobody answered; and the orders that it tells.
+//! Compares the linearizability checker with an exhaustive reference on thousands of small random histories
+//! with many unanswered operations, and verifies the orders that it reports.
 
 use crate::common::seeds;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -9,11 +9,11 @@ use wavetank::check::history::{Answer, Done, History, Operation};
 use wavetank::check::linearizability::{Bounds, Judgement, Verdict, judge};
 use wavetank::kv::{Op, Output};
 
-// One key, told once more.
+// An independent model of one key.
 
 type Value = Option<String>;
 
-/// What comes of an operation, or nothing, if its answer is wrong then.
+/// Returns the key's value after an operation, or `None` if the recorded answer is impossible.
 fn carried_out(operation: &Operation, value: &Value) -> Option<Value> {
     let counted = || {
         let number = value.as_ref().and_then(|text| text.parse::<i64>().ok()).unwrap_or(0);
@@ -42,8 +42,8 @@ fn carried_out(operation: &Operation, value: &Value) -> Option<Value> {
     right.then_some(after)
 }
 
-/// Whether the one has returned when the other is called. At one moment what returns comes first, but what
-/// takes no time at all stands side by side.
+/// Whether `one` returned before `other` was called. At equal times returns come first, but instantaneous
+/// operations are concurrent.
 fn precedes(one: &Operation, other: &Operation) -> bool {
     let Some(Done { at_us, .. }) = one.done else { return false };
     let at_once =
@@ -51,7 +51,7 @@ fn precedes(one: &Operation, other: &Operation) -> bool {
     at_us < other.call_us || at_us == other.call_us && !(at_once(one) && at_once(other))
 }
 
-/// Everything that can have happened on one key: whether all that was answered can.
+/// Whether one key's operations are linearizable, by exhaustive search.
 fn can_have_happened(operations: &[&Operation]) -> bool {
     let answered = (0..operations.len()).filter(|at| operations[*at].done.is_some());
     let all = answered.fold(0_u32, |all, at| all | 1 << at);
@@ -89,18 +89,18 @@ fn by_key(history: &History) -> BTreeMap<&str, Vec<&Operation>> {
 
 struct Dice(Xoshiro256PlusPlus);
 
-/// What a history is made of.
+/// The parameters of a random history.
 struct Kind {
     operations: u64,
     keys: u64,
     values: &'static [&'static str],
-    /// Of a hundred operations, so many are not answered.
+    /// The percentage of unanswered operations.
     unanswered: u64,
-    /// Of a hundred answers, so many are made up.
+    /// The percentage of answers that are made up.
     wrong: u64,
     /// How long an operation takes at most.
     takes: u64,
-    /// The operations: p(ut), a(ppend), c(as), d(elete), i(ncrement), g(et), as often as they stand here.
+    /// The operations, weighted by repetition: p(ut), a(ppend), c(as), d(elete), i(ncrement), g(et).
     ops: &'static str,
 }
 
@@ -131,7 +131,7 @@ impl Dice {
         }
     }
 
-    /// A wrong answer, or one that is right by chance.
+    /// Replaces an answer with a random one, which may be right by chance.
     fn lie(&mut self, output: &mut Output, kind: &Kind) {
         let value = (self.below(4) > 0).then(|| self.one_of(kind.values).to_string());
         match output {
@@ -141,8 +141,8 @@ impl Dice {
         }
     }
 
-    /// Operations that took effect one after the other, each at its moment; with calls and returns around the
-    /// moments, wrong answers, and answers that nobody got.
+    /// Generates a history from sequential operations, with calls and returns around each, and some wrong or
+    /// missing answers.
     fn history(&mut self, kind: &Kind) -> History {
         let mut values: BTreeMap<String, Value> = BTreeMap::new();
         let mut history = History::default();
@@ -305,7 +305,7 @@ fn verdicts_are_those_of_going_through_everything_and_the_orders_prove_them() {
     }
 }
 
-/// Whether the orders are what they are said to be.
+/// Verifies the orders that the checker reported.
 fn prove(history: &History, judgement: &Judgement) -> Result<(), String> {
     match &judgement.verdict {
         Verdict::Yes => {
@@ -336,7 +336,8 @@ fn prove(history: &History, judgement: &Judgement) -> Result<(), String> {
     }
 }
 
-/// What an order of places leads to, and what is answered and not in it.
+/// Runs a key's operations in `order`. Returns the final value, and the answered operations that the order
+/// omits.
 fn follow(history: &History, key: &str, order: &[usize]) -> Result<(Value, Vec<usize>), String> {
     let of_key = |at: &usize| history.0[*at].op.key() == Some(key);
     let mut left: Vec<usize> = (0..history.0.len()).filter(of_key).collect();

@@ -1,5 +1,5 @@
-//! Linearizability while a run goes on: what is held against a cluster, and what is not. Stale reads by
-//! broken rules are in `tests/it/learn/broken_rules/reads.rs`.
+//! Tests the linearizability check during a run. Stale reads caused by broken rules are in
+//! `tests/it/learn/broken_rules/reads.rs`.
 
 use crate::common;
 
@@ -27,7 +27,7 @@ fn value(text: &str) -> Outcome {
     Outcome::Done(Output::Value(Some(text.into())))
 }
 
-/// What the checker says of the run; and who judges the history that is exported says the same.
+/// Returns the run's verdict, and asserts that checking its exported history agrees.
 #[track_caller]
 fn broken(run: &Run) -> Vec<Property> {
     let mut text = Vec::new();
@@ -87,11 +87,11 @@ fn a_proposal_by_hand_may_take_effect_at_any_time_after_it_or_never() {
     assert_eq!(broken(&run), []);
 }
 
-/// A read of S1, which led once, after S3 has acknowledged a write that S1 knows nothing of.
+/// Reads from the stale leader S1, after S3 has acknowledged a write that S1 has not seen.
 fn stale_read(mode: ReadMode) -> Run {
     let setup = without(&Setup::new(3, 1), &[Rule::ReadConfirmed]);
     let mut run = state_with(&setup, LED);
-    // S1 has committed something of its own, so it may answer.
+    // S1 has committed an entry of its own term, so it may serve reads.
     assert_eq!(ask(&mut run, put("y", "1")), Outcome::Done(Output::Done));
     act(&mut run, groups("1 23"));
     elect(&mut run, 3);
@@ -124,9 +124,9 @@ fn local_reads_promise_nothing() {
     assert_eq!(broken(&stale_read(ReadMode::Local)), []);
 }
 
-// Time stands still: everything happens at one microsecond, and one thing after the other.
+// In manual mode all events have the same time, but are still ordered.
 
-/// By hand: what the client says arrives, and what it is told.
+/// Manually delivers the client's requests and their answers.
 fn client_by_hand(run: &mut Run) {
     let is_client = |end: Endpoint| matches!(end, Endpoint::Client(_));
     let next = |run: &Run| {

@@ -1,4 +1,4 @@
-//! Runs as links: what is read back, how long they get, and what is said of one that came to harm.
+//! Tests links to runs: round trips, length limits, and the errors for damaged links.
 
 use crate::common::sessions;
 
@@ -73,7 +73,7 @@ fn a_link_carries_the_branch_that_is_shown_and_no_other() {
     let branch = opened.branch().unwrap();
     assert_eq!((&branch.name, branch.parent, branch.fork), (&"Repaired".to_string(), None, 0));
     assert_eq!(branch.recording, shown.recording);
-    // Of the digests some are left, and always the last.
+    // The link keeps some digests, always including the last.
     assert!((2..=16).contains(&branch.marks.len()), "{}", branch.marks.len());
     assert_eq!(branch.marks.last(), shown.marks.last());
 }
@@ -110,11 +110,11 @@ fn what_is_too_long_says_so_and_offers_a_file() {
     let why = long.to_link().unwrap_err();
     assert!(matches!(why, TooLong::Characters(count) if count > LINK_MAX), "{why}");
     assert!(why.to_string().contains("Save the run as a file instead"), "{why}");
-    // Chance can't be packed: the longest that fits, and one byte more.
+    // Try the longest compressed data that fits, and one byte more.
     let fits = vec![7; (LINK_MAX - 3) / 4 * 3];
     assert!(link_of(&fits).unwrap().len() > LINK_MAX - 4);
     assert!(matches!(link_of(&[&fits[..], &[7, 7, 7]].concat()), Err(TooLong::Characters(_))));
-    // And so much alike that it would pack well.
+    // A run can also be too large although it would compress well.
     let mut alike = small();
     let stamped = session(1, 1, false).branches[0].recording.actions[0].clone();
     alike.branches[0].recording.actions = vec![stamped; 90_000];
@@ -138,7 +138,7 @@ fn a_link_with_another_letter_anywhere_is_not_opened() {
     for place in 3..link.len() {
         let other = if &link[place..=place] == "A" { "B" } else { "A" };
         let text = format!("{}{other}{}", &link[..place], &link[place + 1..]);
-        // A letter more or less at the end may pack the same: then it is the same run.
+        // A change at the very end may decode to the same data, and so to the same run.
         match Document::from_text(&text) {
             Ok(document) => assert_eq!(document, small(), "{place}"),
             Err(why) => assert!(!why.to_string().is_empty()),

@@ -1,5 +1,5 @@
-//! Liveness: recordings in which a rule is off and a cluster does not go on, though nothing is in its way
-//! that the options allow for; the same with the rule on; and what is no fault of the cluster's.
+//! Tests the liveness check. It must report a cluster that stalls because a rule is off, but not the same run
+//! with the rule on, nor a stall that the environment causes.
 
 use crate::common;
 
@@ -23,7 +23,7 @@ fn liveness(run: &Run) -> Option<&Violation> {
     run.violations().iter().find(|violation| violation.property == Property::Liveness)
 }
 
-/// How it falls without the rule; with the rule it does not.
+/// Checks that liveness is violated with the rule off, and not with it on.
 #[track_caller]
 fn falls(rule: Rule) -> String {
     let mut recording = shipped(rule);
@@ -100,9 +100,9 @@ fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_
     assert_eq!(liveness(&run), None);
 }
 
-// What is no fault of the cluster's.
+// Stalls that the environment causes.
 
-/// Ten seconds of the run without random timeouts, after something has been done to it.
+/// Applies `script`, and runs for ten seconds without randomised timeouts.
 fn without_chance(change: impl Fn(&mut Options), script: impl Fn(&mut Run)) -> Run {
     let mut options = Options::default();
     change(&mut options);
@@ -163,7 +163,7 @@ fn where_something_is_in_the_way_nothing_is_promised() {
     }
 }
 
-/// A link between two servers that is not like the others.
+/// Gives one link between two servers its own settings.
 fn one_link(run: &mut Run, link: Link) {
     act(run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link });
 }
@@ -226,7 +226,7 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
         wait(&mut run, 7000);
     }
     assert_eq!(liveness(&run), None);
-    // Nor one in whose run the option was on from the start.
+    // Nor is there a violation if the no-op was on from the start.
     let options = Options { noop: true, client_attempts: 1000, ..Options::default() };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, LED);
     let get = Op::Get { key: "x".into() };
@@ -246,7 +246,7 @@ fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_t
         wait(&mut run, 1000);
         act(&mut run, Action::Change { change: Change::Remove(s(1)), at: Some(s(1)) });
         wait(&mut run, 1000);
-        // Its log says so, but commitIndex was in memory.
+        // The log survives the crash, but commitIndex does not.
         crash(&mut run, 1);
         act(&mut run, Action::SetClock { server: s(1), ppm: 1_000_000 });
         restart(&mut run, 1);
@@ -260,7 +260,7 @@ fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_t
 
 // A majority is enough.
 
-/// Thirty seconds of five servers without random timeouts, after something has been done to them.
+/// Applies `script` to five servers, and runs for thirty seconds without randomised timeouts.
 fn five(ignoring: bool, script: impl Fn(&mut Run)) -> Run {
     let mut options = Options::default();
     (options.pre_vote, options.check_quorum, options.stickiness) = (ignoring, ignoring, ignoring);
@@ -301,7 +301,8 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
     let cut: Script = |run| {
         act(run, groups("123 45"));
     };
-    // Whether others are ignored, to whom a leader is promised, and whether the rule that is off breaks that.
+    // Each case says whether disruptive servers are ignored, which servers must elect a leader, and whether
+    // the broken rule prevents that.
     let table: [(&str, bool, &str, bool, Script); 12] = [
         ("two are down", false, "123", true, |run| {
             crash(run, 4);
@@ -355,7 +356,7 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
 
 #[test]
 fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_promised_nothing() {
-    // S1 leads the past and S2 follows it; without a check of its quorum S1 does not notice (D6.2).
+    // S1 is a stale leader that S2 follows. Without CheckQuorum, S1 does not notice (D6.2).
     let options = Options { client_attempts: 1000, ..Options::default() };
     let five = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2 / S5:F2 2";
     for check_quorum in [false, true] {
@@ -474,7 +475,8 @@ fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_need
     assert_eq!((run.checker().promised(), liveness(&run)), (Some(set("1234")), None));
 }
 
-/// S9 is a voter that is heard and hears no other voter, and PreVote is off. S5 was removed before S9 joined.
+/// The voter S9 can send, but receives from no other voter, and PreVote is off. S5 was removed before S9
+/// joined.
 #[test]
 fn a_disruptive_voter_needs_pre_vote_even_if_a_removed_server_does_not_know_it() {
     let recording =

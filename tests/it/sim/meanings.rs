@@ -1,5 +1,5 @@
-//! A recording of an earlier meaning runs by this one. Where its digests come about again it is taken over;
-//! where not, it is said from where on, and it stays what it was until somebody goes on with it.
+//! Tests recordings with an older semantics version. One whose digests match is upgraded. Otherwise the
+//! divergence is reported, and the recording keeps its version until the user continues it.
 
 use crate::common;
 
@@ -22,7 +22,7 @@ fn made_here() -> Document {
     document
 }
 
-/// The same as if an earlier version had made it.
+/// Returns the same run, labelled with an older semantics version.
 fn earlier() -> Document {
     let mut document = made_here();
     for branch in &mut document.branches {
@@ -31,7 +31,7 @@ fn earlier() -> Document {
     document
 }
 
-/// The same, and there it went another way from the second digest on.
+/// Returns the older run, with wrong digests from the second one on.
 fn different() -> Document {
     let mut document = earlier();
     document.branches[0].marks.iter_mut().skip(1).for_each(|mark| mark.digest = Digest(7));
@@ -79,7 +79,7 @@ fn a_run_that_goes_differently_says_from_which_event_and_time_on_and_why() {
     let branch = timeline.branch();
     let Differs { same_until, by } = differs(branch.standing());
     assert_eq!((same_until.events, by.events), (marks[0].events, marks[1].events));
-    // The times are those of the events, as a run that is done only so far tells them.
+    // The reported times match a replay that stops at those events.
     for place in [same_until, by] {
         let there = opened(&made_here(), Target::Events(place.events));
         assert_eq!(there.run().world().now_us(), place.at_us);
@@ -104,7 +104,7 @@ fn a_run_that_goes_differently_says_from_which_event_and_time_on_and_why() {
 fn a_run_that_goes_differently_stays_in_its_document_as_it_was() {
     let mut timeline = opened(&different(), Target::End);
     assert_eq!(timeline.document().branches, different().branches);
-    // To look at another moment changes nothing either.
+    // Seeking does not change the document either.
     while !timeline.seek(Target::Time(1_000_000), 1000) {}
     assert_eq!(timeline.document().branches, different().branches);
 }
@@ -123,7 +123,7 @@ fn a_run_that_is_shorter_here_differs_as_well() {
     assert_eq!(differs(standing), Differs { same_until, by: found });
 }
 
-/// One way to go on with a run.
+/// One way to continue a run.
 type Way = fn(&mut Timeline);
 
 #[test]
@@ -155,7 +155,7 @@ fn whoever_acts_in_its_past_leaves_it_as_it_was_in_a_branch_of_this_meaning() {
     let stored = timeline.document();
     assert_eq!(stored.branches[0], different().branches[0]);
     assert_eq!(stored.branches[1].recording.semantics, SEMANTICS);
-    // A document with both meanings is a document.
+    // A document may mix branches of both versions.
     let mut again = opened(&stored, Target::End);
     assert_eq!(again.branch().standing(), Standing::Own);
     assert!(again.switch(BranchId(0)));

@@ -1,4 +1,4 @@
-//! The simulated world, its checks, and runs as data.
+//! Tests of the simulator, its property checks, and recording and replay.
 
 mod availability;
 mod broken_digests;

@@ -1,4 +1,4 @@
-//! Links that fail in a way that has a name: which ones are left, for clusters of every size and leader.
+//! Tests which links each link preset leaves working, for every cluster size and leader.
 
 use crate::common;
 

@@ -1,7 +1,7 @@
-//! A run is only replay: the same recording, the same digest; a branch differs only by what was changed;
-//! and what is no recording is refused in a sentence.
+//! Tests determinism: a recording always gives the same digest, and a branch differs only by the consequences
+//! of its change. Also tests the errors for invalid recordings.
 //!
-//! The golden recording is made anew by `WAVETANK_GOLDEN=write cargo test --test it sim::runs::`.
+//! Regenerate the golden recording with `WAVETANK_GOLDEN=write cargo test --test it sim::runs::`.
 
 use crate::common;
 #[allow(dead_code)]
@@ -236,11 +236,10 @@ proptest! {
 
 // Branches.
 
-/// What a draw is named by: link, bucket of sending, ordinal on that link in that bucket.
+/// The key of a latency sample: link, time bucket, and ordinal in that bucket.
 type Key = (Endpoint, Endpoint, u64, u64);
 
-/// All draws of a run from here on for so long: travel times of messages by name, and lengths of
-/// election timeouts by server and term.
+/// Runs for `ms`, and returns the sampled latencies by key, and the election timeouts by server and term.
 fn draws(run: &mut Run, ms: u64) -> (BTreeMap<Key, u64>, BTreeMap<(ServerId, Term), u64>) {
     let until_us = run.world().now_us() + ms * 1000;
     let mut keys: BTreeMap<PacketName, Key> = BTreeMap::new();
@@ -322,7 +321,7 @@ fn a_branch_that_only_looks_is_the_same_run() {
     let mut again = Run::replay(&branch.recording()).unwrap();
     assert_eq!(again.digest(), branch.digest());
     assert!(run.branch_at(Stamp { at_us: u64::MAX, k: 0 }).unwrap().digest() == run.digest());
-    // Each goes its own way from there.
+    // From there on, the runs are independent.
     wait(&mut again, 1000);
     wait(&mut run, 1000);
     assert_ne!(again.digest(), run.digest());
@@ -340,7 +339,7 @@ fn the_seed_decides() {
     assert_ne!(digest(1), Digest::default());
 }
 
-// Recordings that are none.
+// Invalid recordings.
 
 fn golden() -> String {
     std::fs::read_to_string(GOLDEN).expect("the golden recording is there")
@@ -390,7 +389,7 @@ fn a_recording_of_a_newer_meaning_is_refused_for_its_meaning() {
 
 #[test]
 fn a_server_that_does_not_exist_is_named_in_an_event_or_an_error() {
-    // S9 of a cluster of five: a run all the same, in which the action misses.
+    // An action on S9 in a cluster of five is refused, but the recording is valid.
     let mut recording = twenty_actions().recording();
     let end = recording.end;
     recording.actions.push(wavetank::timeline::Stamped { when: end, action: Action::Crash { server: s(9) } });
@@ -398,7 +397,7 @@ fn a_server_that_does_not_exist_is_named_in_an_event_or_an_error() {
     let missed = Refusal::NoSuchServer { server: s(9), servers: 5 };
     let last = run.events().back().unwrap();
     assert_eq!(last.what, What::Acted { action: Action::Crash { server: s(9) }, refused: Some(missed) });
-    // S10 is no name at all.
+    // S10 is not a valid id.
     let why = changed("\"server\": \"S", "\"server\": \"S9").unwrap_err().to_string();
     assert!(why.contains("is not a server; use one of S1 to S9"), "{why}");
     let why = changed("\"servers\": 5", "\"servers\": 12").unwrap_err().to_string();
@@ -441,7 +440,7 @@ fn a_recording_that_makes_no_run_is_refused_in_a_sentence() {
     for (from, to, expected) in table {
         let why = match changed(from, to) {
             Err(why) => why,
-            // What a starting state is, is found out when the run is made.
+            // The start state is only validated when the run is created.
             Ok(recording) => Run::replay(&recording).map(|_| ()).expect_err(to),
         };
         assert!(why.to_string().contains(expected), "{to}: {why}");

@@ -1,5 +1,5 @@
-//! The scenarios of a well-known course on distributed systems, labs 3A to 3C, on the timed world. What
-//! tests/it/sim/stories.rs tells is not told again: there are Figure 7, Figure 8 step by step, and one-way links.
+//! The scenarios of labs 3A to 3C of a well-known course on distributed systems. Figure 7, Figure 8 step by
+//! step, and one-way links are in `tests/it/sim/stories.rs`.
 
 use crate::common;
 use crate::common::lab;
@@ -34,18 +34,18 @@ fn a_leader_that_is_cut_off_is_replaced_and_without_a_majority_there_is_none() {
     let first = await_leader(&mut run, all);
     cut_off(&mut run, only(first));
     let second = await_leader(&mut run, all.minus(only(first)));
-    // The first comes back. It does not disturb the second.
+    // The first leader reconnects, and does not disturb the second.
     connect_all(&mut run);
     let of_second = term(&run, second.number());
     until(&mut run, 200, "it follows", |run| server(run, first.number()).node.leader() == Some(second));
     assert_eq!((leader(&run), term(&run, second.number())), (Some(second), of_second));
-    // Two of three are cut off: whoever stands is not elected.
+    // With two of three servers cut off, no candidate can win.
     let third = list(all.minus(only(first)).minus(only(second)))[0];
     cut_off(&mut run, only(second).or(only(third)));
     wait(&mut run, 5000);
     assert_eq!(term(&run, second.number()), of_second, "it leads on, in its own opinion");
     assert!([first, third].iter().all(|id| !server(&run, id.number()).node.is_leader()));
-    // One comes back, and that is enough.
+    // One server reconnects, which restores a majority.
     cut_off(&mut run, only(third));
     await_leader(&mut run, only(first).or(only(second)));
     connect_all(&mut run);
@@ -66,7 +66,7 @@ fn of_seven_servers_any_four_have_a_leader_again_and_again() {
         }
         connect_all(&mut run);
         cut_off(&mut run, gone);
-        // Someone who was cut off may still think that it leads; no one of its term follows it.
+        // An isolated server may still consider itself the leader, but has no followers.
         until(&mut run, 5000, "there is one leader among the four", |run| {
             leader_of(run, all.minus(gone)).is_some()
         });
@@ -201,7 +201,7 @@ fn two_deposed_leaders_come_back_one_after_the_other_and_follow() {
     propose_many(&mut run, first, 3);
     agree(&mut run, 2);
     let second = await_leader(&mut run, all.minus(only(first)));
-    // The second goes, the first comes: the third, who has seen both, has to lead.
+    // Swap the second leader for the first. Only the third server has all committed entries, so it must win.
     cut_off(&mut run, only(second));
     propose_many(&mut run, second, 3);
     let third = await_leader(&mut run, all.minus(only(second)));
@@ -212,8 +212,8 @@ fn two_deposed_leaders_come_back_one_after_the_other_and_follow() {
     assert_eq!(lost, [0, 0], "what they were asked for while they were alone is gone");
 }
 
-/// Two leaders, one after the other, collect long logs that are agreed on by nobody. Returns how often
-/// each follower refused entries, at how many different places, after everyone was connected again.
+/// Two successive leaders collect long uncommitted logs. Returns at how many different indexes each follower
+/// refused entries after the network healed.
 fn back_up(backtracking: Backtracking) -> Vec<usize> {
     let mut setup = Setup::new(5, 12);
     setup.options.backtracking = backtracking;
@@ -224,10 +224,11 @@ fn back_up(backtracking: Backtracking) -> Vec<usize> {
     let others = list(all.minus(only(first)));
     let (with_first, three): (ServerSet, ServerSet) =
         (only(first).or(only(others[0])), others[1..].iter().copied().collect());
-    // The first, with one follower.
+    // Isolate the first leader with one follower.
     act(&mut run, Action::Partition { groups: vec![with_first, three] });
     propose_many(&mut run, first, 50);
-    // The second, with two: they agree on fifty. Then one of them goes, and fifty more are in vain.
+    // The second leader and two followers commit fifty entries. Then one is cut off, and fifty more stay
+    // uncommitted.
     for _ in 0..50 {
         agree(&mut run, 3);
     }
@@ -237,7 +238,7 @@ fn back_up(backtracking: Backtracking) -> Vec<usize> {
     act(&mut run, Action::Partition { groups: vec![with_first, pair] });
     propose_many(&mut run, second, 50);
     wait(&mut run, 1000);
-    // The first with its follower, and the one that went: these agree on fifty.
+    // The first leader, its follower and the server that was cut off commit fifty entries.
     let since = run.world().events();
     act(&mut run, Action::Partition { groups: vec![with_first.or(only(apart)), pair] });
     for _ in 0..50 {
@@ -350,7 +351,7 @@ fn majorities_that_share_only_one_server_take_turns() {
         wait(&mut run, 1000);
         assert!(!all.iter().any(|id| server(&run, id.number()).node.is_leader()), "two are not enough");
         restart(&mut run, three.number());
-        // Of the three only this one has what was agreed on last.
+        // Of the three servers, only this one has the last committed entry.
         assert_eq!(await_leader(&mut run, all), three);
         agree(&mut run, 3);
         restart_all(&mut run);
@@ -413,7 +414,7 @@ fn figure_8_at_random_breaks_nothing_unless_entries_of_older_terms_are_committed
         assert!(run.checker().leaders().count() > 20, "many have led, and crashed");
         comes_together(&mut run);
     }
-    // Not every such storm is Figure 8. This one is.
+    // Not every seed produces Figure 8, but this one does.
     let run = figure_8(120, &[Rule::CommitOnlyCurrentTerm]);
     assert_eq!(broken(&run), [Property::DurableCommit, Property::LeaderCompleteness]);
 }

@@ -1,8 +1,7 @@
-//! Scenarios in which options meet each other or the cluster changes, on the timed world: pre-votes and
-//! the check of the quorum, a leader replaced through joint consensus, and those of another
-//! implementation's random tests: leadership handed over, slow voters, partitions, members that come
-//! and go, each followed by a verification. (The race of asynchronous appends that etcd calls ABA is in
-//! tests/it/raft/figure2.rs: an entry that was replaced and came back.)
+//! Scenarios that combine options or change the cluster: PreVote with CheckQuorum, replacing a leader by
+//! joint consensus, and those of another implementation's random tests (transfers, slow voters, partitions
+//! and membership churn). The race of asynchronous appends that etcd calls ABA is in
+//! `tests/it/raft/figure2.rs`.
 
 use crate::common;
 use crate::common::lab;
@@ -23,7 +22,7 @@ fn cautious() -> Options {
     Options { pre_vote: true, check_quorum: true, stickiness: true, ..Options::default() }
 }
 
-// Options that meet each other.
+// Combinations of options.
 
 #[test]
 fn with_pre_votes_one_server_that_stands_without_need_changes_nothing() {
@@ -48,12 +47,12 @@ fn with_pre_votes_a_majority_that_has_given_up_a_leader_replaces_it() {
     wait(&mut run, 100);
     act(&mut run, Action::Manual { on: true });
     drop_all(&mut run, |_| true);
-    // S2 asks, and both others hear from S1.
+    // S2 times out while both others still hear from S1.
     time_out(&mut run, 2);
     ask_by_hand(&mut run, 2, 1);
     ask_by_hand(&mut run, 2, 3);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:F2 2 c1");
-    // Now S3 asks, and S2 is in the same position.
+    // Now S3 times out, and S2 has lost its leader too.
     time_out(&mut run, 3);
     ask_by_hand(&mut run, 3, 1);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:P2 2 c1");
@@ -91,7 +90,7 @@ fn in_a_joint_configuration_it_takes_both_majorities_to_commit_and_to_elect() {
     boot(&mut run, 5);
     reconfigure(&mut run, Change::Joint { voters: set("345"), learners: set(""), manual: true });
     until(&mut run, 1000, "all have everything", all_equal);
-    // S1 leads, with only these; none of them, nor S1, can be elected either.
+    // Without a majority of each configuration, neither S1 nor any other remaining server can be elected.
     for (gone, lacks) in [("23", "two of 123"), ("45", "two of 345")] {
         let mut run = run.branch_at(run.stamp()).expect("a branch");
         cut_off(&mut run, set(gone));
@@ -153,8 +152,8 @@ fn a_leader_is_replaced_by_a_newcomer_that_leads_already_in_the_joint_configurat
 
 // Leadership handed over.
 
-/// A client appends words, and the leader hands over to one server after the other; with `faults`, the
-/// one that is to lead, or another one, may be gone at the worst moment. Returns how often it came off.
+/// Transfers leadership from server to server while a client appends. With `faults`, the target or another
+/// server may fail during a transfer. Returns the number of successful transfers.
 fn hand_over_and_over(options: Options, seed: u64, faults: bool) -> usize {
     let mut run = cluster_with(5, seed, Options { sessions: true, ..options });
     let all = ServerSet::first(5);
@@ -225,7 +224,7 @@ fn elections_with_slow(seed: u64, options: Options, slow: impl Fn(&Message) -> b
     run
 }
 
-/// All of that was survived: there were leaders, and what the client was told is true.
+/// Asserts that leaders were elected, and that the client's answers were correct.
 #[track_caller]
 fn assert_survived(mut run: Run) {
     hear_out(&mut run);
@@ -350,7 +349,7 @@ fn three_become_five_and_three_again_under_load() {
             insist(&mut run, Change::Remove(s(2)), "1345", "");
             insist(&mut run, Change::Remove(s(3)), "145", "");
         }
-        // Those who left are switched off, and nobody misses them.
+        // Shutting down the removed servers has no effect.
         crash(&mut run, 2);
         crash(&mut run, 3);
         agree(&mut run, 3);
@@ -396,9 +395,9 @@ fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_i
     }
 }
 
-/// Random changes of the configuration, one after the other and through joint ones, of six servers of
-/// which three begin, while any of them crash, are cut off, are to lead or take snapshots. Then all is
-/// well again, and whoever is in the cluster by then has a leader and the same state.
+/// Applies random single and joint membership changes to six servers, three of them initial members, amid
+/// crashes, partitions, transfers and snapshots. After healing, the final members must have a leader and
+/// equal states.
 fn members_in_a_storm(seed: u64) {
     let mut dice = Dice::new(seed);
     let options = Options {
@@ -423,7 +422,7 @@ fn members_in_a_storm(seed: u64) {
             3 => Change::Leave,
             _ => Change::Joint { voters, learners: learners.minus(voters), manual: dice.one_in(3) },
         };
-        // Much of this makes no sense at that moment, and is refused.
+        // Many random changes are invalid at that moment, and are refused.
         let _ = run.act(Action::Change { change, at: None });
         match dice.below(9) {
             0 => drop(run.act(Action::Crash { server: one })),
@@ -440,7 +439,7 @@ fn members_in_a_storm(seed: u64) {
     restart_all(&mut run);
     wait(&mut run, 5000);
     assert!(leader(&run).is_some(), "seed {seed}: nobody leads\n{}", story(&run));
-    // Out of the joint configuration, if it is still in one; then one more command.
+    // Leave the joint configuration, if any, and commit one more command.
     let _ = run.act(Action::Change { change: Change::Leave, at: None });
     wait(&mut run, 3000);
     let leads = leader(&run).unwrap_or_else(|| panic!("seed {seed}: nobody leads\n{}", story(&run)));
@@ -456,6 +455,6 @@ fn members_in_a_storm(seed: u64) {
 
 #[test]
 fn members_come_and_go_in_a_storm_and_those_who_stay_come_together() {
-    // In the last two, whoever has the longest log has left the cluster by one of its own entries.
+    // With the last two seeds, the server with the longest log is removed by an entry in that log.
     (0..150).chain([825, 979]).for_each(members_in_a_storm);
 }

@@ -1,5 +1,5 @@
-//! The scenarios of lab 3D of that course, on the timed world: snapshots, with everything that can go
-//! wrong while they are taken, sent and installed.
+//! The snapshot scenarios of a distributed systems course's lab 3D: faults while snapshots are taken, sent
+//! and installed.
 
 use crate::common;
 use crate::common::lab;
@@ -52,7 +52,7 @@ fn logs_stay_short_however_much_is_agreed_on() {
     comes_together(&mut run);
 }
 
-/// What befalls one of three servers, again and again, while the others go on.
+/// The faults that repeatedly hit one of three servers while the others continue.
 #[derive(Clone, Copy)]
 struct Trouble {
     cut_off: bool,
@@ -151,12 +151,12 @@ fn a_server_that_has_come_up_from_a_snapshot_keeps_it_until_it_has_another() {
     for _ in 0..3 {
         (1..=3).for_each(|n| crash(&mut run, n));
         restart_all(&mut run);
-        // It stands on its snapshot, before anyone has said anything.
+        // Each server restores its snapshot before any message arrives.
         for n in 1..=3 {
             assert_eq!(server(&run, n).node.log().base_index().0, covered[n as usize - 1]);
             assert_eq!(server(&run, n).store.get("first"), Some("kept"));
         }
-        // Too little for another snapshot.
+        // Too few entries to trigger another snapshot.
         agree(&mut run, 3);
     }
     let read = ask(&mut run, Op::Get { key: "first".into() });
@@ -196,7 +196,7 @@ fn snapshots_by_hand_at_any_moment_harm_nobody() {
     for round in 0..100 {
         append_word(&mut run, &round.to_string());
         let server = dice.pick(&list(all));
-        // With nothing new to put into it, it is refused.
+        // A snapshot without new entries is refused.
         let _ = run.act(Action::Snapshot { server });
         match dice.below(8) {
             0 => cut_off(&mut run, only(server)),

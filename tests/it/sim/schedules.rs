@@ -1,4 +1,4 @@
-//! Schedules: faults that a run brings about by itself, again and again, drawn by name.
+//! Tests periodic fault schedules and background workloads.
 
 use crate::common;
 
@@ -17,7 +17,7 @@ fn every(fault: Fault, every_us: u64, for_us: Option<u64>) -> Action {
     Action::Schedule { fault, every_us, for_us }
 }
 
-/// What schedules did from that event on: when, and what; with an exclamation mark where nothing came of it.
+/// Returns the time and description of each scheduled action since an event. `!` marks a refused one.
 fn done(run: &Run, since: EventId) -> Vec<(u64, String)> {
     let told = |event: &Arc<Event>| match &event.what {
         What::Acted { action, refused } if event.is_scheduled() => {
@@ -80,7 +80,7 @@ fn every_fault_happens_and_ends() {
     run.run_until(S);
     let faults = Fault::PLAIN.into_iter().chain([Fault::Links(LinkPreset::Bridge)]);
     for fault in faults {
-        // A stall is over by itself.
+        // A stall ends without an action.
         let ends = fault.ends() && fault != Fault::StallDisk;
         let length = fault.ends().then_some(S);
         let id = act(&mut run, every(fault, 2 * S, length));
@@ -237,7 +237,7 @@ fn in_manual_mode_no_schedule_does_anything() {
     assert_eq!(run.world().now_us(), 0);
 }
 
-/// Everything at once, and what somebody does besides.
+/// Returns a run with many schedules at once, and manual actions too.
 fn busy(seed: u64) -> Run {
     let mut run = cluster(5, seed);
     run.run_until(S);
@@ -268,7 +268,7 @@ fn the_same_recording_gives_the_same_digest_and_breaks_no_promise() {
         assert_eq!(again.digest(), run.digest(), "seed {seed}");
         assert_eq!(again.world().schedules(), run.world().schedules(), "seed {seed}");
         assert!(run.violations().is_empty(), "seed {seed}: {:?}", run.violations());
-        // The one that crashed by hand is nobody's to bring back.
+        // No schedule restarts the server that was crashed manually.
         let others = run.world().servers().iter().filter(|server| server.node.id() != s(4));
         assert!(others.into_iter().all(|server| server.is_active()), "seed {seed}");
     }
@@ -279,7 +279,7 @@ fn the_same_recording_gives_the_same_digest_and_breaks_no_promise() {
 fn a_run_that_is_taken_up_in_the_middle_of_a_schedule_is_the_same_run() {
     let run = busy(3);
     let recording = run.recording();
-    // Straight, event by event.
+    // Replay without seeking, event by event.
     let mut straight = Timeline::of(&recording).unwrap();
     let mut digests = vec![straight.run().digest()];
     let total = run.world().events();
@@ -385,7 +385,7 @@ fn load(clients: u8) -> Workload {
     }
 }
 
-/// What a client was told of: its requests that are over, as far as the trace knows.
+/// Returns the finished client requests in the trace.
 fn over(run: &Run) -> Vec<(u8, u32, Op)> {
     let finished = run.events().iter().filter_map(|event| event.finished.as_deref());
     finished.map(|one| (one.client.0, one.serial, one.op.clone())).collect()
@@ -499,8 +499,8 @@ fn workloads_and_schedules_replay_to_the_same_digest_and_nobody_sees_two_copies(
 
 #[test]
 fn a_background_client_that_is_told_a_lie_is_noticed() {
-    // A leader that answers reads as soon as anyone answers it is out of date with a minority, and clients that
-    // mostly read stay with it. With sessions no write takes effect twice, so that little else explains it.
+    // Without read confirmation, a stale leader in a minority keeps serving clients that mostly read.
+    // Sessions rule out duplicated writes as another explanation.
     let rules_off = Rules::ALL_ON.set(Rule::ReadConfirmed, false);
     let mode = Some(ReadMode::ReadIndex);
     let workload = Workload { clients: 5, reads_ppm: 950_000, keys: 2, mode, ..Workload::default() };

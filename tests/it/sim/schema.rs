@@ -1,8 +1,8 @@
-//! `docs/wavetank.schema.json` and the program agree on what a run is: the program's verdicts on a list of
-//! cases stand in `tests/golden/schema.ndjson`, and `tests/page/schema.test.mjs` holds the schema against the
-//! same list, with a validator that knows nothing of Wavetank.
+//! Tests that `docs/wavetank.schema.json` accepts the same documents as the program.
+//! `tests/golden/schema.ndjson` holds the program's verdicts, and `tests/page/schema.test.mjs` compares them
+//! with an independent validator.
 //!
-//! When cases are added, the list is made anew by `WAVETANK_GOLDEN=write cargo test --test it sim::schema::`.
+//! After adding cases, regenerate the list with `WAVETANK_GOLDEN=write cargo test --test it sim::schema::`.
 
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use wavetank::timeline::{
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/schema.ndjson");
 const SCHEMA: &str = include_str!("../../../docs/wavetank.schema.json");
 
-/// An action of every kind, with everything that it can have.
+/// Returns an action of every kind, with all optional fields.
 fn actions() -> Vec<Value> {
     let timers = ["election", "heartbeat", "quorum", "stickiness", "leaseA", "leaseB", "transfer", "catchUp"];
     let ops = [
@@ -92,7 +92,7 @@ fn actions() -> Vec<Value> {
     actions
 }
 
-/// A document with everything that one can have. Its options are all there, and none as by default.
+/// Returns a document with all optional fields, and no option at its default.
 fn document() -> Value {
     let when = Stamp { at_us: 500, k: 2 };
     let action = Action::Heal;
@@ -118,7 +118,7 @@ fn document() -> Value {
     value
 }
 
-/// All options, none as by default.
+/// Returns all options, each with a value other than its default.
 fn options() -> Value {
     json!({
         "election": {"minUs": 100_000, "maxUs": 200_000}, "heartbeatUs": 20_000,
@@ -162,7 +162,7 @@ fn changes(base: &Value) -> Vec<Value> {
             changes.push(json!({"at": at, "rename": format!("{last}s")}));
         }
         if ["wavetank", "format", "semantics"].contains(&last) {
-            // Of versions, some are there.
+            // Try both existing and unknown version numbers.
             changes.extend((0..4).map(|version| json!({"at": at, "put": version})));
         }
         let others = match value {
@@ -172,7 +172,8 @@ fn changes(base: &Value) -> Vec<Value> {
             Value::String(_) => vec![json!(7), json!(""), json!("<script>"), json!({"state": 1})],
             Value::Bool(_) => vec![json!(1), json!("yes")],
             Value::Array(_) => vec![json!({}), json!("none"), json!([7])],
-            // Not a list: the program takes an empty one for an object with nothing in it, and need not.
+            // Skip lists: the program happens to accept `[]` as an empty object, which the schema need not
+            // do.
             _ => vec![json!(7), json!("none"), json!({"mystery": 1})],
         };
         changes.extend(others.into_iter().map(|other| json!({"at": at, "put": other})));
@@ -196,7 +197,8 @@ fn change(base: &Value, change: &Value) -> Value {
     changed
 }
 
-/// What the program says; nothing about what no schema can know: orders, shorthand, ranges reversed.
+/// Whether the program accepts a value. `None` for errors that a schema cannot express: order, shorthand and
+/// reversed ranges.
 fn verdict(value: &Value) -> Option<bool> {
     let beyond_schema = |why: &RecordingError| match why {
         RecordingError::OutOfOrder(_) | RecordingError::Start(_) => true,
@@ -262,7 +264,7 @@ fn the_list_of_cases_is_what_the_program_says() {
     assert!(valid > 80 && text.lines().count() - valid > 300, "{valid}");
 }
 
-/// The names that serde expects in place of one that nobody knows.
+/// Returns the valid names that serde's error lists for an unknown one.
 fn names<T: serde::de::DeserializeOwned + std::fmt::Debug>(unknown: Value) -> BTreeSet<String> {
     let why = serde_json::from_value::<T>(unknown).unwrap_err().to_string();
     let (_, expected) = why.split_once("expected").expect("it says what it expected");
@@ -300,7 +302,7 @@ fn every_action_operation_option_and_rule_is_in_the_list_and_in_the_schema() {
     let in_submits = |action: &Value| action.get("submit").map(|submit| named(&submit["op"]));
     assert_eq!(actions().iter().filter_map(in_submits).collect::<BTreeSet<_>>(), of("op"));
     let mut all_options: BTreeSet<String> = options().as_object().unwrap().keys().cloned().collect();
-    // It forbids most of the others.
+    // `paper` is added separately, since it excludes most other options.
     all_options.insert("paper".into());
     assert_eq!(all_options, fields);
 }

@@ -1,6 +1,6 @@
-//! Sessions (D6.3): a command takes effect once, however often it is sent, by whichever leader, and with a
-//! snapshot between; sessions end by the log and not by anybody's clock; and a client that has lost its
-//! session does not claim to know what it can't.
+//! Tests client sessions (D6.3). A retried command takes effect once, across leaders and snapshots. Sessions
+//! expire by log position, not by time. A client whose session expired reports an unknown outcome if it
+//! cannot know.
 
 use crate::common;
 
@@ -32,7 +32,7 @@ fn counted(setup: &Setup) -> Run {
     run
 }
 
-/// What every server that is up has counted to, once all have applied the same.
+/// Returns the counter's value, once all running servers have applied the same entries.
 #[track_caller]
 fn total(run: &mut Run) -> String {
     let equal = |run: &Run| {
@@ -60,7 +60,7 @@ fn lose_answers(run: &mut Run) {
     }
 }
 
-/// The client asks for one more; it is done, and the answer is lost.
+/// The client's next increment is applied, but the answer is lost.
 fn done_unheard(run: &mut Run) {
     submit(run, increment());
     let serial = run.world().clients()[0].serial;
@@ -119,7 +119,7 @@ fn it_counts_once_though_another_leads_when_it_is_asked_again() {
 
 #[test]
 fn it_counts_once_though_the_first_one_has_not_been_committed_when_the_second_comes() {
-    // S1 takes it, replicates it and is cut off; the next leader has it in its log, uncommitted.
+    // S1 replicates the command and is cut off. The next leader has it in its log, uncommitted.
     let mut run = counted(&setup(true));
     submit(&mut run, increment());
     let last = server(&run, 1).node.log().last_index();
@@ -148,7 +148,7 @@ fn it_counts_once_though_a_snapshot_lies_between() {
         until(&mut run, 300, "S3 has it by the snapshot", |run| {
             server(run, 3).node.snapshot().is_some() && server(run, 3).store.get("n") == Some("2")
         });
-        // Only S3 and one that has forgotten everything but its disk are left.
+        // Leave only S3 and a freshly restarted server.
         crash(&mut run, 1);
         crash(&mut run, 2);
         restart(&mut run, 2);
@@ -196,7 +196,7 @@ fn a_session_ends_by_the_log_and_at_the_same_entry_everywhere() {
             assert_eq!(server.store.sessions()[&1].ended, n > 5, "{n} entries later");
         }
     }
-    // A server that learns of it all later comes to the same.
+    // A server that applies the log later reaches the same state.
     crash(&mut run, 2);
     restart(&mut run, 2);
     until(&mut run, 1000, "it has applied all again", |run| server(run, 2).applied.0 == used + 6);
@@ -249,7 +249,7 @@ fn a_client_that_has_lost_its_session_with_a_command_unsure_says_that_it_does_no
         }
         assert_eq!(hears(&mut run), Outcome::Unknown, "took effect: {took_effect}");
         assert_eq!(total(&mut run), if took_effect { "2" } else { "1" });
-        // It goes on with a new one.
+        // The client continues with a new session.
         let next = if took_effect { 3 } else { 2 };
         assert_eq!(ask(&mut run, increment()), number(next));
     }
@@ -257,7 +257,7 @@ fn a_client_that_has_lost_its_session_with_a_command_unsure_says_that_it_does_no
 
 #[test]
 fn an_old_command_that_comes_after_a_later_one_does_nothing() {
-    // The client's first request is on a slow way: it asks again, is answered and goes on.
+    // The client's first attempt is delayed, so it retries, gets an answer and continues.
     let mut setup = setup(true);
     setup.options.client_timeout_us = 200_000;
     let mut run = counted(&setup);

@@ -1,4 +1,4 @@
-//! Stories of a whole cluster, from the first election to the repair.
+//! End-to-end scenarios of a cluster: elections, crashes, partitions and log repair.
 
 use crate::common;
 
@@ -98,7 +98,7 @@ fn a_term_that_a_crash_caught_in_memory_was_never_heard_of_and_no_promise_falls(
     assert_eq!(broken(&run), []);
 }
 
-// States that were typed.
+// Runs that start from a state in shorthand.
 
 #[test]
 fn a_leader_and_a_candidate_that_were_typed_do_at_once_what_new_ones_do() {
@@ -226,7 +226,7 @@ fn nine_servers_work_with_four_of_them_down() {
 const FIGURE_7: &str = "S1:L8 1114455666 c9 / S2:F7 111445566 / S3:F4 1114 / S4:F7 11144556666 / \
                         S5:F7 111445566677 / S6:F4 1114444 / S7:F3 11122233333";
 
-/// At how many places each of the others refused S1's entries until all have its log.
+/// Returns at how many indexes each follower refused S1's entries before its log was repaired.
 fn repair_figure_7(backtracking: Backtracking) -> Vec<usize> {
     let mut setup = Setup::new(7, 1);
     setup.options.backtracking = backtracking;
@@ -237,7 +237,7 @@ fn repair_figure_7(backtracking: Backtracking) -> Vec<usize> {
     assert_eq!(log(&run, 1), "11144556668");
     assert_eq!(leader(&run), Some(s(1)));
     assert_eq!(broken(&run), []);
-    // Two requests can be on their way at once, and both refused: what counts is at how many places.
+    // Two requests in flight can both be refused, so count distinct indexes.
     let refused_by = |n: u8| {
         let places = run.events().iter().filter_map(|event| match &event.what {
             What::Delivered { content: Content::Raft(message), .. } if message.from == s(n) => {
@@ -357,7 +357,7 @@ fn a_noop_commits_what_earlier_leaders_left() {
         wait(&mut run, 1000);
         let (log_after, commit_after) = if noop { ("123", 3) } else { ("12", 0) };
         assert_eq!((log(&run, 1).as_str(), commit(&run, 3)), (log_after, commit_after));
-        // Without it, the earlier entries are committed with the first command.
+        // Without the no-op, earlier entries are committed with the first command.
         assert_eq!(ask(&mut run, put("x", "1")), done());
         wait(&mut run, 200);
         assert_eq!(commit(&run, 3), log_after.len() as u64 + 1);
@@ -643,7 +643,7 @@ fn a_command_whose_entry_was_erased_is_asked_again() {
     assert_eq!((server(&run, 1).store.get("x"), server(&run, 1).store.get("y")), (Some("1"), Some("2")));
 }
 
-// Actions that miss.
+// Actions without a valid target.
 
 #[test]
 fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {

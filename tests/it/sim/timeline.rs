@@ -1,4 +1,4 @@
-//! A run that one goes back and forth in is, at every moment, what a straight replay shows.
+//! Tests that seeking to any moment gives the same state as a straight replay.
 
 use crate::common::seeds;
 use crate::common::seeking;
@@ -21,7 +21,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
             std::thread::spawn(move || {
                 let mut all = Compared::default();
                 for seed in (worker..seeds).step_by(2) {
-                    // Some are long enough for several checkpoints.
+                    // Make some runs long enough for several checkpoints.
                     let until_us = if seed % 16 == 5 { 40_000_000 } else { 1_000_000 + 500_000 * (seed % 8) };
                     let compared = seek_everywhere(seed, until_us, 12);
                     all.moments += compared.moments;
@@ -46,7 +46,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
 
 #[test]
 fn a_trace_that_is_brought_back_and_ends_within_an_action_is_whole() {
-    // In this one such a trace lacked its first event.
+    // A regression: with this seed, a restored trace lacked its first event.
     assert_eq!(seek_everywhere(533, 40_000_000, 12).moments, 12);
 }
 
@@ -69,7 +69,7 @@ fn busy() -> Timeline {
     timeline
 }
 
-/// Something that no run here has done.
+/// Returns an action that none of these runs contains.
 fn cut() -> Action {
     let mut servers = ServerId::first(5);
     let (from, to) = (servers.nth(3).expect("S4"), servers.next().expect("S5"));
@@ -89,7 +89,7 @@ fn one_steps_back_through_the_same_moments_that_one_came_by() {
         there.push((timeline.run().stamp(), timeline.run().digest()));
         assert!(timeline.go_to(Landmark::Event, true, 1));
     }
-    // The first of them was a moment between two events.
+    // Skip the first moment, which lies between two events.
     for (stamp, digest) in there.into_iter().skip(1).rev() {
         assert!(timeline.go_to(Landmark::Event, false, 1));
         assert_eq!((timeline.run().stamp(), timeline.run().digest()), (stamp, digest));
@@ -240,7 +240,7 @@ fn where_there_are_too_many_the_oldest_branch_that_nobody_named_makes_room() {
     timeline.rename(named, "Mine");
     let mut ids = Vec::new();
     for n in 0..BRANCHES_MAX as u64 + 5 {
-        // Each a little earlier, before the one before was cut.
+        // Fork each branch a little earlier than the previous one.
         fully(&mut timeline, Target::Time(500_000 - 1000 * n));
         timeline.act(cut()).expect("nothing is cut");
         timeline.run_until(600_000);
@@ -279,7 +279,7 @@ fn a_document_opens_as_what_it_was_written_from() {
     assert_eq!(twice.name, "A run");
 }
 
-/// Up to how many events the branch is the same as where it was made, and by how many it is not.
+/// Returns the last event count at which the replay matches its recording, and the first at which it differs.
 fn places(timeline: &Timeline) -> Option<(u64, u64)> {
     match timeline.branch().standing() {
         Standing::Differs(Differs { same_until, by }) => Some((same_until.events, by.events)),
@@ -301,7 +301,7 @@ fn a_run_that_replays_differently_says_from_where_on() {
     assert_eq!(timeline.branch().standing(), Standing::Own);
     fully(&mut timeline, Target::End);
     assert_eq!(places(&timeline), Some((before, at)));
-    // A place that the run never comes by is another run as well.
+    // A digest at a position that the replay never reaches is a divergence too.
     let mut document = long.document();
     let end = document.branches[0].marks.last_mut().expect("there is an end");
     end.events += 1;
