@@ -1,8 +1,9 @@
-//! The world: virtual time, a network, disks, servers and clients. It knows no check and no page.
+//! The simulated world: virtual time, a network, disks, servers and clients. It does not depend on the
+//! checker or the page.
 //!
 //! **The world depends on nothing but its setup and the actions done to it.** Time is a number of
-//! microseconds, what happens next is found by one fixed order ([`World::step`]), and whatever is left
-//! to chance is drawn by name ([`draw()`]).
+//! microseconds, events happen in a fixed order ([`World::step`]), and every random value is a hash of the
+//! seed and a key ([`draw()`]).
 
 mod action;
 mod bootstrap;
@@ -31,6 +32,8 @@ pub use bounds::SPAN_US_MAX;
 pub use client::{Call, Client, QUEUE_MAX, Wish};
 pub use content::{Answer, Content, DropReason};
 pub use disk::{Disk, Pending};
+#[doc(hidden)]
+pub use event::StepSource;
 pub use event::{
     Brief, Change, Digest, Event, EventId, Finished, Guards, Outcome, Sent, Stepped, TookEffect, What,
     vote_refused,
@@ -40,6 +43,8 @@ pub use names::{ClientId, Endpoint, PacketName};
 pub use net::{Network, Packet, cuts_between};
 pub use options::{Link, Options};
 pub use presets::{Cuts, LinkPreset, Places};
+#[doc(hidden)]
+pub use rng::FaultChoice;
 pub use rng::{Purpose, Seed, Shape, draw, happens, within};
 pub use schedule::{Ending, Schedule, Schedules};
 pub use server::{Read, Request, Running, Server, Waiting};

@@ -1,20 +1,22 @@
-//! A step of a guest. Its report may come from a file, so nothing in it is trusted.
+//! Runs a guest's step, and copies the result into its node. The result may come from a file, so it is
+//! validated first.
 
 use super::guest::{Call, Guests, Report};
 use super::{Draft, Watch, World};
 use crate::i18n::{Said, say};
 use crate::raft::{
     Effect, Index, Input, Leadership, Log, Mode, Payload, Progress, Role, RoleName, ServerId, ServerSet,
-    Suffix, Token,
+    Suffix,
 };
-use crate::sim::Event;
+use crate::sim::event::StepSource;
 use std::sync::Arc;
 
 impl World {
-    /// Hands these servers to guests. They have to be down: a guest begins with a restart.
+    /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
     #[doc(hidden)]
     pub fn seat(&mut self, seats: ServerSet, guests: Arc<dyn Guests>) {
-        (self.seats, self.guests) = (seats, Some(guests));
+        self.seats = seats;
+        self.guests = Some(guests);
     }
 
     /// The servers whose code is not ours.
@@ -31,17 +33,17 @@ impl World {
     }
 
     /// Whether the guests report only their terms, whether they lead, and what they apply. A node's log then holds
-    /// the applied commands, with 0 for their unknown terms, and the rest of its state means nothing.
+    /// the applied commands, with unknown terms, and the rest of its state means nothing.
     #[doc(hidden)]
     #[must_use]
     pub fn is_black_box(&self) -> bool {
         self.is_black_box
     }
 
-    /// Whether our code can say what all servers would do next.
+    /// Checks that all servers run our own Raft, so that their next steps can be predicted.
     ///
     /// # Errors
-    /// That some are guests.
+    /// If any server is a guest.
     #[doc(hidden)]
     pub fn check_own_code(&self) -> Result<(), Said> {
         if self.seats.is_empty() { Ok(()) } else { Err(say!("cannot-without-own-code")) }
@@ -54,25 +56,28 @@ impl World {
         id: ServerId,
         input: &Input,
         draft: &mut Draft,
-        watch: &mut W,
+        observer: &mut W,
     ) {
         let call = Call { world: self, server: id, input, id: draft.id, event: self.told.as_ref() };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
-        if let Some(told) = &mut self.told {
-            told.wrote = Some(if self.is_black_box { Event::BLACK_BOX } else { Token(0) });
+        if let Some(event) = &mut self.told {
+            event.set_source(if self.is_black_box { StepSource::BlackBox } else { StepSource::Guest });
         }
+
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
             self.servers[id.slot()].paused = true;
             return self.plan(id.slot());
         };
+
         draft.log_from = report.log.as_ref().map(|suffix| suffix.from);
         self.mirror(id, &report);
+
         if let Input::Proposed(payloads) = input {
-            self.carry_out(id, fate_of_command(id, payloads, &report), draft, watch);
+            self.carry_out(id, fate_of_command(id, payloads, &report), draft, observer);
         }
         for effect in report.effects {
             if !matches!(effect, Effect::Persist(_)) {
-                self.carry_out(id, effect, draft, watch);
+                self.carry_out(id, effect, draft, observer);
             }
         }
     }
@@ -88,6 +93,7 @@ impl World {
             }
         };
         let Some(last) = end_after(server.node.log().last_index(), &report.log) else { return false };
+
         let mut saved = server.disk.durable.log.last_index();
         let is_possible = |effect: &Effect| match effect {
             Effect::Persist(write) => end_after(saved, &write.log).map(|end| saved = end).is_some(),
@@ -96,6 +102,7 @@ impl World {
             Effect::Apply(index) => *index <= last,
             _ => true,
         };
+
         server.node.snapshot().is_none()
             && [report.leader, report.hard.voted_for].into_iter().flatten().all(exists)
             && report.effects.iter().all(is_possible)
@@ -111,11 +118,13 @@ impl World {
                 _ => {}
             }
         }
+
         let mut log = server.node.log().clone();
         if let Some(suffix) = &report.log {
             log.truncate_after(suffix.from.prev());
             log.extend(&suffix.entries);
         }
+
         let role = role(report, &log);
         server.node.mirror(report.hard, role, log, report.commit, applied, &server.disk.durable.log);
     }
@@ -140,7 +149,8 @@ fn role(report: &Report, log: &Log) -> Role {
     }
 }
 
-/// A command that is not appended counts as refused.
+/// Infers from a guest's log whether it accepted a proposal. A command that it did not append counts as
+/// refused.
 fn fate_of_command(id: ServerId, payloads: &[Payload], report: &Report) -> Effect {
     let appended = report.log.as_ref().and_then(|Suffix { from, entries }| {
         let at = entries.iter().rposition(|entry| payloads.contains(&entry.payload))?;
