@@ -2,7 +2,7 @@
 
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
-use crate::{cycles, hygiene, layers, links, project, setup, versions, views, words};
+use crate::{cycles, hygiene, layers, links, project, python_kit, setup, versions, views, words};
 use std::path::Path;
 use std::time::Instant;
 
@@ -13,7 +13,7 @@ pub fn check(options: &Options) -> Outcome {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 17] = [
+    let checks: [Part; 18] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
         ("layers", layers::check),
@@ -25,6 +25,7 @@ pub fn check(options: &Options) -> Outcome {
         ("fmt", fmt),
         ("javascript lint", || javascript("lint")),
         ("javascript types", || javascript("types")),
+        ("python kit", python_kit::check),
         ("python lint", python_lint),
         ("python types", python_types),
         ("go lint", go_lint),

@@ -18,6 +18,7 @@ mod npm;
 mod options;
 mod pars;
 mod project;
+mod python_kit;
 mod run;
 mod setup;
 mod shots;
@@ -41,6 +42,7 @@ Usage: cargo xtask <command>
        [--full | --long]                  all that CI runs; also more seeds and outside programs
        [--only PHASE,…] [--shard K/N]     some phases, of any tier; a part of the page's test files
   check [--only WHAT]                     formatting, lints, types, layers, words, links, versions, docs
+  kit                                     join the modules of the Python kit into wavetank.py
   pars                                    the fewest gestures of every challenge, by search, into its lesson
   words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
   words --unsaid FILE                     the messages that no test wrote (docs/languages.md)
@@ -79,6 +81,7 @@ fn dispatch(arguments: &[String]) -> Outcome {
         "serve" => trunk::serve(&Options::parse(rest, &["--open", "--release"], &["--port"])?),
         "test" => testing::test(rest),
         "check" => Options::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
+        "kit" => Options::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
         "pars" => Options::parse(rest, &[], &[]).and_then(|_| pars::pars()),
         "words" => match rest {
             [flag, file] if flag == "--unsaid" => words::unsaid(file),
