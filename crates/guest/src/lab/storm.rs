@@ -59,45 +59,114 @@ fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
     })
 }
 
-/// Gives leaders commands and ends their terms, since a solution's own timeouts bring few elections.
-fn tick(trial: &mut LabTrial, part: LabPart) {
-    let (seed, now_us) = (trial.world.setup().seed, trial.world.now_us());
-    // A subject that no link has, so these are not the world's draws.
-    let pick = |at_us, k, count: u64| within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1);
-    // Each storm has its own odds.
-    let happens = |k, odds: &[u64]| pick(now_us, k, odds[pick(0, k, odds.len() as u64) as usize]) == 0;
-    // Snapshots need leaders that last, and followers that fall behind.
-    let compacts = part == LabPart::D;
-    let leaders: Vec<ServerId> = trial
-        .world
-        .servers()
-        .iter()
-        .filter(|it| it.up && it.node.is_leader())
-        .map(|it| it.node.id())
-        .collect();
-    for (k, leader) in (10..).zip(&leaders) {
-        if part >= LabPart::B && happens(k, if compacts { &[1, 2] } else { &[2, 3, 8] }) {
-            propose(trial, *leader);
+/// A random decision in [`tick`].
+#[derive(Clone, Copy)]
+enum TickDecision {
+    DeposeLeader,
+    RestartServer,
+    DisturbMessage,
+    /// Hold back a reply to the leader that is being deposed.
+    HoldReply,
+    IsolateServer,
+    /// Give a command to the nth of the servers that consider themselves leader.
+    Propose(u64),
+}
+
+impl TickDecision {
+    /// The key of the random number that selects the server to restart or isolate.
+    const VICTIM_KEY: u64 = 0;
+
+    /// Returns the key of this decision's random numbers. Changing a key changes the run of every seed.
+    fn key(self) -> u64 {
+        match self {
+            Self::DeposeLeader => 1,
+            Self::RestartServer => 2,
+            Self::DisturbMessage => 3,
+            Self::HoldReply => 4,
+            Self::IsolateServer => 5,
+            Self::Propose(nth) => 10 + nth,
         }
     }
-    let newest = trial.world.leader().map(|it| it.node.id());
-    let anyone = trial.world.ids().nth(pick(now_us, 0, trial.world.servers().len() as u64) as usize);
-    if let Some(leader) = newest.filter(|_| happens(1, if compacts { &[8, 30, 100] } else { &[3, 8, 30] })) {
-        depose(trial, leader, happens(4, &[2]));
+
+    /// Returns the odds that a run may have for this decision, each as the N of "one in N".
+    fn possible_odds(self, part: LabPart) -> &'static [u64] {
+        // Snapshots need many commands, and leaders that last.
+        let has_snapshots = part == LabPart::D;
+        match self {
+            Self::DeposeLeader if has_snapshots => &[8, 30, 100],
+            Self::DeposeLeader => &[3, 8, 30],
+            Self::RestartServer if has_snapshots => &[10, 100],
+            Self::RestartServer => &[3, 10, 100],
+            Self::DisturbMessage => &[1, 2, 10],
+            Self::HoldReply => &[2],
+            Self::IsolateServer => &[5, 15],
+            Self::Propose(_) if has_snapshots => &[1, 2],
+            Self::Propose(_) => &[2, 3, 8],
+        }
     }
-    if let Some(server) =
-        anyone.filter(|_| part >= LabPart::C && happens(2, if compacts { &[10, 100] } else { &[3, 10, 100] }))
+}
+
+/// Makes the random decisions of one tick.
+struct TickSampler {
+    seed: Seed,
+    now_us: u64,
+    part: LabPart,
+}
+
+impl TickSampler {
+    fn decides(&self, decision: TickDecision) -> bool {
+        // The odds are sampled for time 0, so they hold throughout the run.
+        let possible = decision.possible_odds(self.part);
+        let odds = possible[sample_below(self.seed, 0, decision.key(), possible.len() as u64) as usize];
+        sample_below(self.seed, self.now_us, decision.key(), odds) == 0
+    }
+
+    fn choose_victim(&self, world: &World) -> ServerId {
+        let servers = world.servers();
+        let slot = sample_below(self.seed, self.now_us, TickDecision::VICTIM_KEY, servers.len() as u64);
+        servers[slot as usize].node.id()
+    }
+}
+
+/// Returns a random number below `count` for the key `k`.
+fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
+    // A subject that no link has, so these are not the world's draws.
+    within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1)
+}
+
+/// Gives leaders commands and ends their terms, since a solution's own timeouts bring few elections.
+fn tick(trial: &mut LabTrial, part: LabPart) {
+    let sampler = TickSampler { seed: trial.world.setup().seed, now_us: trial.world.now_us(), part };
+
+    let leaders = trial.world.servers().iter().filter(|server| server.up && server.node.is_leader());
+    let leaders: Vec<ServerId> = leaders.map(|server| server.node.id()).collect();
+    for (nth, leader) in (0..).zip(leaders) {
+        if part >= LabPart::B && sampler.decides(TickDecision::Propose(nth)) {
+            propose(trial, leader);
+        }
+    }
+
+    if sampler.decides(TickDecision::DeposeLeader)
+        && let Some(leader) = trial.world.leader().map(|server| server.node.id())
     {
+        depose(trial, leader, sampler.decides(TickDecision::HoldReply));
+    }
+
+    let server = sampler.choose_victim(&trial.world);
+    if part >= LabPart::C && sampler.decides(TickDecision::RestartServer) {
         trial.act(Action::Crash { server });
         trial.act(Action::Restart { server });
     }
-    if let Some(server) = anyone.filter(|_| compacts && happens(5, &[5, 15])) {
+    // A snapshot is only sent to a follower that has fallen behind.
+    if part == LabPart::D && sampler.decides(TickDecision::IsolateServer) {
         isolate_only(trial, server);
     }
-    if happens(3, &[1, 2, 10]) {
-        meddle(&trial.world)
-            .and_then(|action| adapt(action, part, &trial.world))
-            .map(|action| trial.act(action));
+
+    if sampler.decides(TickDecision::DisturbMessage)
+        && let Some(action) = meddle(&trial.world)
+        && let Some(action) = adapt(action, part, &trial.world)
+    {
+        trial.act(action);
     }
 }
 
