@@ -33,7 +33,7 @@ pub fn language(code: &str) -> Outcome<Vec<String>> {
 pub fn messages(file: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        if line.starts_with(|first: char| first.is_ascii_alphabetic()) {
+        if line.starts_with(|first: char| first.is_ascii_alphabetic() || first == '-') {
             found.push(String::new());
         }
         if let Some(message) = found.last_mut() {

@@ -25,7 +25,11 @@ pub fn check() -> Outcome {
         let (file, calls) = (path.display(), calls(&tokens(&text)));
         said.extend(calls.into_iter().map(|call| (format!("{file}:{}", call.line), call)));
     }
-    let english = language(ENGLISH, &mut faults)?;
+
+    let mut english = language(ENGLISH, &mut faults)?;
+    // A term, such as `-commitIndex`, is used by messages and not by the code.
+    let referenced = names_in(&catalogue::language(ENGLISH)?.concat(), None, |_| true);
+    english.retain(|name, _| !(name.starts_with('-') && referenced.contains(name)));
     faults.extend(differences(&said, &english));
     let built_in: String = project::rust_files(BUILT_IN)?.into_iter().map(|(_, text)| text).collect();
     for code in catalogue::languages()? {

@@ -3,8 +3,7 @@
 use crate::checks::{Check, Kind};
 use crate::explain::phrase;
 use crate::guest_host::GuestHost;
-use crate::host::Turn;
-use crate::i18n::Arg;
+use crate::i18n::{Arg, DefaultNames, NameStyle, all};
 use crate::judge::Finding;
 use crate::picture::{self, Row};
 use crate::script;
@@ -12,7 +11,7 @@ use crate::sim::{Action, EventId};
 use crate::step::{Hello, Input};
 use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
 use crate::trial::Trial;
-use crate::words::say;
+use crate::words::{in_braces, say};
 use serde::{Deserialize, Serialize};
 
 /// Of a run in simulated time, only the last steps and faults are listed.
@@ -76,8 +75,13 @@ pub struct Line {
 
 impl Verdict {
     pub(crate) fn of(finding: &Finding) -> Verdict {
+        Verdict::with_names(finding, &DefaultNames)
+    }
+
+    pub(crate) fn with_names(finding: &Finding, names: &dyn NameStyle) -> Verdict {
         let (kind, check, stop) = (finding.kind, finding.check, say!("full-stop").to_string());
-        let sentence = finding.sentence.trim_end_matches('.').trim_end_matches(&stop);
+        let sentence = finding.sentence.format_with(names);
+        let sentence = sentence.trim_end_matches('.').trim_end_matches(&stop);
         let sentence = if sentence.ends_with(['\n', '?']) {
             sentence.trim_end().into()
         } else {
@@ -98,7 +102,7 @@ pub fn inputs(trial: &Trial) -> usize {
     trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
 }
 
-pub fn at(at_us: u64, what: impl Into<Arg>) -> String {
+pub fn at(at_us: u64, what: impl Into<Arg>) -> Arg {
     say!("verdict-at", ms = at_us / 1000, what = what.into()).into()
 }
 
@@ -124,32 +128,31 @@ impl Failure {
         // An exception has its own suggestion.
         let hint = hint.filter(|_| !verdict.sentence.contains("Did you mean"));
         verdict.sentence.extend(hint.map(|hint| format!(" {hint}")));
-        let rename = |lines: Vec<String>| lines.iter().map(|line| naming.rename(line)).collect();
+
         let mut turns = trial.host().turns.clone();
         if is_timed {
             turns.retain(|turn| finding.server.is_none_or(|server| turn.server == server));
             turns.drain(..turns.len().saturating_sub(STEPS_SHOWN));
         }
-        let line = |(nth, turn): (usize, &Turn)| Line {
-            input: naming.rename(&match script::input(turn.server, &turn.input) {
-                _ if !is_timed && nth > 0 && matches!(turn.input, Input::Start) => {
-                    say!("verdict-input-restart", server = turn.server).into()
-                }
-                input if is_timed => at(turn.at_us, input),
-                input => input.into(),
-            }),
-            printed: turn.printed.clone(),
-            outcome: rename(
-                turn.step.as_ref().map(|step| script::outcome(step, nth == 0)).unwrap_or_default(),
-            ),
-        };
-        let script: Vec<Line> = turns.iter().enumerate().map(line).collect();
-        let run = document(trial, &verdict, turns.iter().map(|turn| turn.event).zip(&script));
-        let faults = if is_timed { faults(trial, |_| true) } else { Vec::new() };
-        let (line, mut picture) = (turns.last().and_then(|turn| turn.line), picture::of(trial, finding));
-        for row in &mut picture {
-            row.lines = rename(std::mem::take(&mut row.lines));
+
+        let mut script = Vec::new();
+        for (nth, turn) in turns.iter().enumerate() {
+            let mut input = Arg::from(script::input(turn.server, &turn.input, naming));
+            if is_timed {
+                input = at(turn.at_us, input);
+            } else if nth > 0 && matches!(turn.input, Input::Start) {
+                input = say!("verdict-input-restart", server = turn.server).into();
+            }
+            let outcome = turn.step.iter().flat_map(|step| script::outcome(step, nth == 0, naming));
+            script.push(Line {
+                input: input.format_with(&naming),
+                printed: turn.printed.clone(),
+                outcome: outcome.map(|line| line.format_with(&naming)).collect(),
+            });
         }
+
+        let run = document(trial, &verdict, turns.iter().map(|turn| turn.event).zip(&script));
+        let faults = if is_timed { faults(trial, &naming, |_| true) } else { Vec::new() };
         Failure {
             verdict,
             test,
@@ -157,10 +160,10 @@ impl Failure {
             faults,
             script,
             run,
-            rule: naming.rename(&finding.check.rule().to_string()),
+            rule: finding.check.rule().format_with(&naming),
             check: Some(finding.check),
-            line,
-            picture,
+            line: turns.last().and_then(|turn| turn.line),
+            picture: picture::of(trial, finding),
         }
     }
 
@@ -194,21 +197,34 @@ impl Failure {
 }
 
 /// The last actions of a run that `is_shown` accepts.
-pub fn faults<H: GuestHost>(trial: &Trial<H>, is_shown: impl Fn(&Action) -> bool) -> Vec<String> {
+pub fn faults<H: GuestHost>(
+    trial: &Trial<H>,
+    names: &dyn NameStyle,
+    is_shown: impl Fn(&Action) -> bool,
+) -> Vec<String> {
     let starts = trial.world.guest_seats().len() as usize;
     let is_fault = |it: &&Stamped| {
         !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action)
     };
-    let line = |it: &Stamped| match &it.action {
-        Action::Propose { server, .. } => at(it.when.at_us, say!("verdict-fault-command", server = *server)),
-        action => at(it.when.at_us, phrase(action)),
-    };
+    let line = |it: &Stamped| at(it.when.at_us, describe_action(&it.action)).format_with(names);
     let mut lines: Vec<String> = trial.actions.iter().skip(starts).filter(is_fault).map(line).collect();
     let hidden = lines.len().saturating_sub(FAULTS_SHOWN);
     if hidden > 0 {
         lines.splice(..hidden, [say!("verdict-faults-earlier", hidden).into()]);
     }
     lines
+}
+
+fn describe_action(action: &Action) -> Arg {
+    match action {
+        Action::Propose { server, .. } => say!("verdict-fault-command", server = *server).into(),
+        // Each server has to be an argument of its own, so that the Go lab can number it from 0.
+        Action::Partition { groups } => {
+            let groups = all(groups.iter().map(|group| in_braces(group.iter().map(Arg::from))));
+            say!("deed-partition", by = "ask", groups).into()
+        }
+        action => phrase(action).into(),
+    }
 }
 
 /// The script's steps and the verdict are the captions of the run.

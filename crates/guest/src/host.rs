@@ -103,7 +103,7 @@ impl GuestHost for Host {
     }
 
     fn record(&mut self, mut finding: Finding) {
-        finding.sentence = self.hello.naming.rename(&finding.sentence);
+        finding.sentence = finding.sentence.format_with(&self.hello.naming).into();
         if finding.habit.is_some() && self.tolerance == Tolerance::Strict {
             finding.kind = Kind::Error;
         }
@@ -298,7 +298,7 @@ impl Host {
     }
 
     fn describe_input(&self, turn: &Turn) -> String {
-        self.hello.naming.rename(&script::input(turn.server, &turn.input).to_string())
+        script::input(turn.server, &turn.input, self.hello.naming).into()
     }
 
     fn exchange(
@@ -322,7 +322,7 @@ impl Host {
         let has_known_cause = self.stage >= Stage::Commit && after.as_ref().is_ok_and(is_before_log);
         if !answer["error"].is_null() && !has_known_cause {
             let sentence = describe_error(&answer["error"], handler(&turn.input), self.describe_input(turn));
-            return Err(Finding::new(Check::HandlerFails, turn.server, sentence));
+            return Err(Finding::new(Check::HandlerFails, turn.server, sentence.into()));
         }
         let read = after.and_then(|after| {
             let (id, step, input, open) = (turn.server, seat.inputs, &turn.input, &seat.ledger.open);

@@ -1,5 +1,7 @@
 //! Verdicts are written with the names of Figure 2, and are shown with those of the learner's language.
 
+use crate::i18n::NameStyle;
+
 /// Figure 2's names, and JSON's constants, as Python spells them.
 const PYTHON_NAMES: [(&str, &str); 13] = [
     ("currentTerm", "current_term"),
@@ -40,16 +42,15 @@ impl Naming {
         }
     }
 
-    /// A text of ours with the guest's names.
+    /// Returns the guest's spelling of one of Figure 2's fields, or of a JSON constant.
     #[must_use]
-    pub fn rename(self, text: &str) -> String {
-        let is_separator = |letter: char| !letter.is_ascii_alphanumeric();
-        let rename = |part: &str| {
-            let word = part.trim_end_matches(is_separator);
-            let known = PYTHON_NAMES.iter().find(|(name, _)| self == Naming::Python && *name == word);
-            format!("{}{}", known.map_or(word, |(_, name)| name), &part[word.len()..])
-        };
-        text.split_inclusive(is_separator).map(rename).collect()
+    pub fn spell(self, name: &str) -> &str {
+        self.find_spelling(name).unwrap_or(name)
+    }
+
+    fn find_spelling(self, name: &str) -> Option<&'static str> {
+        let spellings: &[_] = if self == Naming::Python { &PYTHON_NAMES } else { &[] };
+        spellings.iter().find(|(usual, _)| *usual == name).map(|(_, spelling)| *spelling)
     }
 
     /// The line that declares an extension.
@@ -59,5 +60,24 @@ impl Naming {
             Naming::Python => format!(r#"uses = ["{extension}"]"#),
             Naming::JavaScript => format!(r#"static uses = ["{extension}"];"#),
         }
+    }
+}
+
+impl NameStyle for Naming {
+    fn spell_term(&self, term: &str) -> Option<&str> {
+        self.find_spelling(term)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Naming;
+    use crate::words::say;
+
+    #[test]
+    fn our_field_names_are_respelled_but_not_the_learners_text() {
+        let message = say!("verdict-changed-commit", commit = "`votedFor is true`");
+        assert_eq!(message.format_with(&Naming::Python), "raised commit_index to `votedFor is true`");
+        assert_eq!(message.format_with(&Naming::JavaScript), "raised commitIndex to `votedFor is true`");
     }
 }

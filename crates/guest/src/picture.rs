@@ -4,6 +4,7 @@ use crate::checks::Kind;
 use crate::host::Turn;
 use crate::judge::{Finding, allowed_log};
 use crate::kv::Command;
+use crate::naming::Naming;
 use crate::raft::{Body, Entry, Log, Payload, RoleName, ServerId, Term};
 use crate::script;
 use crate::step::{Effect, Input, Mail, State, common_prefix};
@@ -94,22 +95,22 @@ fn state_row(part: Part, server: ServerId, state: &State) -> Row {
 }
 
 /// The values of nextIndex and matchIndex that a leader has changed.
-fn changed_indexes(before: &State, after: &State) -> Vec<String> {
+fn changed_indexes(before: &State, after: &State, naming: Naming) -> Vec<String> {
     let mut lines = Vec::new();
     let both = [("nextIndex", &before.next, &after.next), ("matchIndex", &before.matched, &after.matched)];
     for (name, old, new) in both.into_iter().filter(|_| before.leads() && after.leads()) {
         for (peer, index) in new {
             let was = old.get(peer).filter(|was| *was != index);
-            lines.extend(was.map(|was| format!("{name}[{peer}]: {was} → {index}")));
+            lines.extend(was.map(|was| format!("{}[{peer}]: {was} → {index}", naming.spell(name))));
         }
     }
     lines
 }
 
 /// The rows of a step, and the first index that matters.
-fn step(turn: &Turn) -> (Vec<Row>, u64) {
+fn step(turn: &Turn, naming: Naming) -> (Vec<Row>, u64) {
     let (server, before) = (turn.server, &turn.before);
-    let lines = vec![script::input(server, &turn.input).into()];
+    let lines = vec![script::input(server, &turn.input, naming).into()];
     let lists_entries = matches!(&turn.input, Input::Message(Mail { json, .. })
         if script::lists_entries(json) || script::lists_entries(&json["request"]));
     let mut input =
@@ -123,7 +124,8 @@ fn step(turn: &Turn) -> (Vec<Row>, u64) {
     }
     let mut rows = vec![state_row(Part::Before, server, before), input];
     let Some(step) = &turn.step else { return (rows, focus) };
-    let lines = [changed_indexes(before, &step.after), script::deeds(step)].concat();
+    let mut lines = changed_indexes(before, &step.after, naming);
+    lines.extend(script::deeds(step, naming).iter().map(|line| line.format_with(&naming)));
     let lists_entries = step
         .effects
         .iter()
@@ -150,13 +152,15 @@ fn cluster(trial: &Trial) -> (Vec<Row>, u64) {
 
 /// The step in which the finding was made, or the cluster at the end if no single step shows it.
 pub fn of(trial: &Trial, finding: &Finding) -> Vec<Row> {
+    let naming = trial.host().hello.naming;
     let last = trial.host().turns.last().cloned();
     let is_culprit = |turn: &Turn| {
         finding.kind == Kind::Error
             && finding.server == Some(turn.server)
             && turn.at_us == trial.world.now_us()
     };
-    let (mut rows, focus) = last.filter(is_culprit).map_or_else(|| cluster(trial), |turn| step(&turn));
+    let (mut rows, focus) =
+        last.filter(is_culprit).map_or_else(|| cluster(trial), |turn| step(&turn, naming));
     let first = focus.saturating_sub(CONTEXT) + 1;
     for row in &mut rows {
         row.cells.retain(|cell| (first..first + COLUMNS).contains(&cell.index));

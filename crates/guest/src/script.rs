@@ -2,9 +2,10 @@
 
 use crate::codec::excerpt;
 use crate::i18n::{Arg, Said, all};
+use crate::naming::Naming;
 use crate::raft::{Index, Log, RoleName, ServerId, TimerRange};
 use crate::step::{Effect, Input, Mail, State, Step};
-use crate::words::{in_a_row, say};
+use crate::words::{concat_text, in_a_row, in_braces, say};
 use serde_json::Value;
 
 /// The fields of Figure 2 in its order, for the messages whose types end in each way.
@@ -35,7 +36,7 @@ pub fn terms(log: &Log) -> Arg {
     list(log.iter().map(|entry| entry.term.to_string()).collect())
 }
 
-fn message(json: &Value) -> String {
+fn message(json: &Value, naming: Naming) -> String {
     let Some(fields) = json.as_object() else { return String::new() };
     let kind = json["type"].as_str().unwrap_or_default();
     let own = FIELDS.iter().find(|(end, _)| kind.ends_with(end)).map_or(&["term"][..], |(_, names)| names);
@@ -48,7 +49,7 @@ fn message(json: &Value) -> String {
             Value::Array(entries) if name == "entries" => {
                 format!("entries {}", list(entries.iter().map(|entry| entry["term"].to_string()).collect()))
             }
-            value => excerpt(&format!("{name} {value}")),
+            value => excerpt(&format!("{} {}", naming.spell(name), naming.spell(&value.to_string()))),
         })
     };
     let fields: Vec<String> = own.iter().copied().chain(others.take(6)).filter_map(field).collect();
@@ -61,14 +62,14 @@ pub fn lists_entries(json: &Value) -> bool {
 }
 
 /// What happens to a server.
-pub fn input(server: ServerId, input: &Input) -> Said {
+pub fn input(server: ServerId, input: &Input, naming: Naming) -> Said {
     match input {
         Input::Start => say!("verdict-input-start", server),
         Input::Timer(name) => say!("verdict-input-timer", server, name = name.as_str()),
         Input::Command(_) => say!("verdict-input-command", server),
         Input::Message(Mail { message: received, json, .. }) => {
-            let (from, text) = (received.from, message(json));
-            match json.get("request").map(message) {
+            let (from, text) = (received.from, message(json, naming));
+            match json.get("request").map(|request| message(request, naming)) {
                 Some(request) => say!("verdict-input-reply", server, message = text, from, request),
                 None => say!("verdict-input-message", server, message = text, from),
             }
@@ -76,15 +77,14 @@ pub fn input(server: ServerId, input: &Input) -> Said {
     }
 }
 
-fn state(state: &State) -> String {
+fn state(state: &State, naming: Naming) -> Arg {
     let vote: Arg = state.vote.map_or_else(|| say!("verdict-nobody").into(), Arg::from);
     let (term, commit, log) = (state.term, state.commit, terms(&state.log));
     let mut parts = vec![say!("verdict-step-state", role = role(state.role), term, vote, log, commit).into()];
     for (name, indexes) in [("nextIndex", &state.next), ("matchIndex", &state.matched)] {
         if state.leads() && !indexes.is_empty() {
-            let indexes: Vec<String> =
-                indexes.iter().map(|(peer, index)| format!("{peer} {index}")).collect();
-            parts.push(format!("{name} {{{}}}", indexes.join(", ")));
+            let indexes = indexes.iter().map(|(peer, index)| concat_text!(*peer, format!(" {index}")));
+            parts.push(concat_text!(naming.spell(name), " ", in_braces(indexes)));
         }
     }
     in_a_row(parts)
@@ -96,7 +96,7 @@ fn length(TimerRange { min_us, max_us }: TimerRange) -> String {
 }
 
 /// The effects of a step.
-pub fn deeds(step: &Step) -> Vec<String> {
+pub fn deeds(step: &Step, naming: Naming) -> Vec<Arg> {
     // Equal messages to several servers share a line.
     let mut deeds: Vec<(String, Vec<ServerId>)> = Vec::new();
     let mut applied: Option<(Index, Index)> = None;
@@ -110,7 +110,7 @@ pub fn deeds(step: &Step) -> Vec<String> {
             _ => None,
         };
         let (deed, to) = match effect {
-            Effect::Send(mail) => (message(&mail.json), Some(mail.message.to)),
+            Effect::Send(mail) => (message(&mail.json, naming), Some(mail.message.to)),
             Effect::Save(_) => (say!("verdict-step-saves").into(), None),
             Effect::Apply(index) => {
                 let (first, last) = applied.unwrap_or((*index, *index));
@@ -129,19 +129,26 @@ pub fn deeds(step: &Step) -> Vec<String> {
         }
     }
     let line = |(deed, to): (String, Vec<ServerId>)| {
-        if to.is_empty() { deed } else { say!("verdict-step-sends", message = deed, to = all(to)).into() }
+        if to.is_empty() {
+            Arg::from(deed)
+        } else {
+            say!("verdict-step-sends", message = deed, to = all(to)).into()
+        }
     };
     let hidden = deeds.len().saturating_sub(EFFECTS_SHOWN);
-    let mut lines: Vec<String> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
+    let mut lines: Vec<Arg> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
     lines.extend((hidden > 0).then(|| say!("verdict-step-more", hidden).into()));
     lines
 }
 
 /// What a step did. The state is given if it is new, or if `is_first` says that the reader has not seen it.
-pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
-    let mut lines = deeds(step);
-    let after = state(&step.after);
-    if is_first || matches!(step.input, Input::Start) || after != state(&step.before) {
+pub fn outcome(step: &Step, is_first: bool, naming: Naming) -> Vec<Arg> {
+    let mut lines = deeds(step, naming);
+    let after = state(&step.after, naming);
+    if is_first
+        || matches!(step.input, Input::Start)
+        || after.to_string() != state(&step.before, naming).to_string()
+    {
         lines.push(after);
     }
     if lines.is_empty() {

@@ -110,7 +110,8 @@ impl<'a> Suite<'a> {
     fn with_program<T>(&self, work: impl FnOnce(&SharedGuest) -> T) -> Result<T, Box<Failure>> {
         let idle = lock(&self.idle).pop();
         let guest = idle.map_or_else(|| self.greet(), Ok);
-        let guest = guest.map_err(|why| Failure::without_run(&Finding::new(Check::Protocol, None, why)))?;
+        let guest =
+            guest.map_err(|why| Failure::without_run(&Finding::new(Check::Protocol, None, why.into())))?;
         let result = work(&guest);
         if !lock(&guest).is_broken {
             lock(&self.idle).push(guest);
@@ -373,21 +374,22 @@ fn seeds(seed: u64, count: u64) -> Range<u64> {
 /// The first step in which two plays of the same test differ.
 fn difference(first: &Trial, second: &Trial) -> Option<Finding> {
     let (first, second) = (first.host(), second.host());
+    let naming = first.hello.naming;
     let same = first.answers.0.iter().zip(&second.answers.0).take_while(|(one, other)| one == other).count();
     let event = first.answers.0.get(same).or(second.answers.0.get(same))?.event;
     let [one, other] = [&first, &second].map(|host| host.turns.iter().find(|turn| turn.event == event));
     let [this, that] = [one, other].map(|turn| match turn.map(|turn| &turn.step) {
-        Some(Some(step)) => in_a_row(script::outcome(step, true)),
+        Some(Some(step)) => in_a_row(script::outcome(step, true, naming)).format_with(&naming),
         Some(None) => say!("verdict-step-fails").into(),
         None => say!("verdict-step-nothing").into(),
     });
     let one = one.or(other)?;
     let sentence = format!(
         "{}\n  {}\n  {}\n{}",
-        say!("verdict-differs", input = script::input(one.server, &one.input)),
+        say!("verdict-differs", input = script::input(one.server, &one.input, naming)),
         say!("verdict-differs-first", outcome = this),
         say!("verdict-differs-second", outcome = that),
         say!("verdict-differs-hint")
     );
-    Some(Finding::new(Check::Deterministic, one.server, first.hello.naming.rename(&sentence)))
+    Some(Finding::new(Check::Deterministic, one.server, sentence.into()))
 }

@@ -4,6 +4,7 @@ use crate::check::Checker;
 use crate::checks::{Check, Kind};
 use crate::guest_host::GuestHost;
 use crate::host::{Examinee, Host, Turn};
+use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::process::lock;
 use crate::raft::{Guard, ServerId, ServerSet};
@@ -134,7 +135,7 @@ impl<H: GuestHost> Trial<H> {
     }
 
     /// Ends the run, unless it has ended already.
-    pub fn fail(&mut self, kind: Kind, check: Check, server: impl Into<Option<ServerId>>, sentence: String) {
+    pub fn fail(&mut self, kind: Kind, check: Check, server: impl Into<Option<ServerId>>, sentence: Arg) {
         self.host().record(Finding { kind, ..Finding::new(check, server, sentence) });
     }
 

@@ -10,6 +10,23 @@ macro_rules! say {
 }
 pub(crate) use say;
 
+/// Joins strings, servers and messages into one text. Unlike `format!`, it leaves the spelling of names open.
+macro_rules! concat_text {
+    ($only:expr $(,)?) => { $crate::i18n::Arg::from($only) };
+    ($first:expr, $($rest:tt)+) => { $crate::words::concat($first, $crate::words::concat_text!($($rest)+)) };
+}
+pub(crate) use concat_text;
+
+pub fn concat(first: impl Into<Arg>, second: Arg) -> Arg {
+    say!("verdict-concat", first = first.into(), second).into()
+}
+
+/// Returns the items as a set, such as `{S1, S2}`.
+pub fn in_braces(items: impl Iterator<Item = Arg>) -> Arg {
+    let items = items.reduce(|some, next| concat_text!(some, ", ", next));
+    concat_text!("{", items.unwrap_or_else(|| "".into()), "}")
+}
+
 /// The message with 1234 in place of 1,234. A number still selects a variant such as `[0]`, but no plural.
 pub fn ungrouped(said: Said) -> Said {
     let mut plain = Said::new(said.name());
@@ -25,6 +42,9 @@ pub fn with_hint(finding: Said, hint: Said) -> Said {
 }
 
 /// Clauses with commas between them.
-pub fn in_a_row(clauses: Vec<String>) -> String {
-    clauses.into_iter().reduce(|some, next| say!("clause-next", some, next).into()).unwrap_or_default()
+pub fn in_a_row(clauses: Vec<Arg>) -> Arg {
+    clauses
+        .into_iter()
+        .reduce(|some, next| say!("clause-next", some, next).into())
+        .unwrap_or_else(|| "".into())
 }

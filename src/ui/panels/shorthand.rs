@@ -46,7 +46,7 @@ fn objections(text: &str) -> Vec<String> {
 }
 
 fn objections_to(pattern: &Pattern) -> Vec<String> {
-    pattern.objections_at_any_size().iter().map(|why| pattern.with_labels(&why.to_string())).collect()
+    pattern.objections_at_any_size().iter().map(|why| pattern.describe_objection(why)).collect()
 }
 
 /// Opens a state as the start of a new run, with the setup of this one, and says what there is to say of it. Time stands still:

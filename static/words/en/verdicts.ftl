@@ -2,8 +2,25 @@
 #
 # A verdict has no full stop at its end: the code adds it. Its first sentence is also shown alone, as a headline.
 
+## Names in code. Don't translate them: the judge spells them as the learner's programming language does.
+
+-currentTerm = currentTerm
+-votedFor = votedFor
+-commitIndex = commitIndex
+-nextIndex = nextIndex
+-matchIndex = matchIndex
+-lastLogIndex = lastLogIndex
+-lastLogTerm = lastLogTerm
+-prevLogIndex = prevLogIndex
+-prevLogTerm = prevLogTerm
+-leaderCommit = leaderCommit
+-voteGranted = voteGranted
+-true = true
+-false = false
+
 ## Parts of many verdicts
 
+verdict-concat = { $first }{ $second }
 verdict-with-hint = { $finding }. { $hint }
 verdict-hint-overdue = It has had { $ms } ms for that
 verdict-hint-extension = { $extension ->
@@ -32,14 +49,14 @@ verdict-long-log = [({ $hidden } more) { $terms }]
 
 ## Terms, commitIndex and applying
 
-verdict-term-falls = { $server } lowered currentTerm from { $before } to { $after }
+verdict-term-falls = { $server } lowered { -currentTerm } from { $before } to { $after }
 verdict-term-without-cause = { $server } went from term { $before } to { $after }, although no timer ran out and no message had that term
 verdict-term-not-adopted = { $server } stayed in term { $term }, although { $from }'s { $kind } has the higher term { $told }
 verdict-no-step-down = { $server } is still { $role } after { $from }'s { $kind } took it from term { $term } to { $told }. A higher term makes every server a follower
-verdict-commit-falls-by-min = { $server } lowered commitIndex from { $before } to { $after }. Figure 2's own min() does that with a short AppendEntries; most servers keep the higher value
-verdict-commit-falls = { $server } lowered commitIndex from { $before } to { $after }
-verdict-commit-without-leader = { $server } raised commitIndex to { $after }, although no leader has committed that entry
-verdict-applied-uncommitted = { $server } applied entry { $index }, although its commitIndex is { $commit } and its log has { $last } entries
+verdict-commit-falls-by-min = { $server } lowered { -commitIndex } from { $before } to { $after }. Figure 2's own min() does that with a short AppendEntries; most servers keep the higher value
+verdict-commit-falls = { $server } lowered { -commitIndex } from { $before } to { $after }
+verdict-commit-without-leader = { $server } raised { -commitIndex } to { $after }, although no leader has committed that entry
+verdict-applied-uncommitted = { $server } applied entry { $index }, although its { -commitIndex } is { $commit } and its log has { $last } entries
 verdict-applied-zero = { $server } applied entry 0, although the first entry has index 1
 verdict-applied-again = { $server } applied entry { $index } again, after it had got to entry { $applied }
 verdict-applied-out-of-order = { $server } applied entry { $index } without having applied entry { $skipped }
@@ -48,26 +65,26 @@ verdict-applied-out-of-order = { $server } applied entry { $index } without havi
 
 verdict-vote-refused-and-granted = { $server } refused { $from }'s request, and then granted it as well
 verdict-vote-wrongly-granted = { $server } voted for { $from } in term { $term }, although { $why }
-verdict-vote-set-anyway = { $server } did not grant { $from }'s request, since { $why }, but set votedFor to { $from } anyway
+verdict-vote-set-anyway = { $server } did not grant { $from }'s request, since { $why }, but set { -votedFor } to { $from } anyway
 verdict-why-later-term = it is already in term { $term }
 verdict-why-voted = it has already voted for { $other } in that term
 verdict-why-older-log = { $from }'s log is less up-to-date: that log { $theirs }, and the voter's { $own }
-verdict-vote-not-recorded = { $server } granted its vote to { $from } in term { $term }, but its votedFor is { $vote }
+verdict-vote-not-recorded = { $server } granted its vote to { $from } in term { $term }, but its { -votedFor } is { $vote }
 verdict-vote-withheld = { $server } { $refused ->
     [yes] refused
    *[no] did not answer
 } { $from }'s request for a vote in term { $term }, although it has voted for nobody else in that term and { $from }'s log is up-to-date: that log { $theirs }, and the voter's { $own }
-verdict-hint-old-vote = Its vote for { $old } belongs to term { $term }, so clear votedFor when the term rises
+verdict-hint-old-vote = Its vote for { $old } belongs to term { $term }, so clear { -votedFor } when the term rises
 verdict-hint-term-first = The later term counts first
 verdict-vote-not-repeated = { $server } has already voted for { $from } in term { $term }, but refused when the request came again. The first reply may have been lost
-verdict-vote-changed = { $server } changed votedFor from { $old } to { $new } within term { $term }
-verdict-vote-kept = { $server } kept votedFor = { $old } from term { $before } in the new term { $term }
-verdict-vote-unasked = { $server } set votedFor to { $new }, who did not ask for a vote in this step
+verdict-vote-changed = { $server } changed { -votedFor } from { $old } to { $new } within term { $term }
+verdict-vote-kept = { $server } kept { -votedFor } = { $old } from term { $before } in the new term { $term }
+verdict-vote-unasked = { $server } set { -votedFor } to { $new }, who did not ask for a vote in this step
 
 ## Elections
 
 verdict-no-election = { $server } timed out as { $was } in term { $before }, and is now { $role } in term { $term }. It has to become a candidate in term { $next }
-verdict-no-vote-for-self = { $server } became a candidate in term { $term }, but its votedFor is { $vote }
+verdict-no-vote-for-self = { $server } became a candidate in term { $term }, but its { -votedFor } is { $vote }
 verdict-not-all-asked = { $server } became a candidate in term { $term }, but sent no RequestVote to { $unasked }
 verdict-tally = the votes of { $names }: { $count } of { $servers } servers
 verdict-early-win = { $server } became leader in term { $term } with only { $tally }
@@ -111,19 +128,19 @@ verdict-append-wrongly-accepted = { $server } accepted { $request }, although { 
 verdict-append-refused-with-effect = { $server } refused { $request }, since { $why }, but { $changed } anyway
 verdict-append-with-effect = { $server } { $changed } because of { $request }, although { $why }
 verdict-why-old-request = it is from term { $term }, and { $server } is already in term { $own }
-verdict-why-no-entry = prevLogIndex is { $prev } and its own log { $end }
-verdict-why-other-term = prevLogTerm is { $term } and its own entry { $prev } is of term { $own }
+verdict-why-no-entry = { -prevLogIndex } is { $prev } and its own log { $end }
+verdict-why-other-term = { -prevLogTerm } is { $term } and its own entry { $prev } is of term { $own }
 verdict-changed-log = changed its log from { $before } to { $after }
-verdict-changed-commit = raised commitIndex to { $commit }
+verdict-changed-commit = raised { -commitIndex } to { $commit }
 verdict-changed-role = stepped down
 verdict-append-not-accepted = { $server } { $refused ->
     [yes] refused
    *[no] did not answer
 } { $leader }'s AppendEntries, although term { $term } is current and { $prev_index ->
-    [0] prevLogIndex 0 fits every log
-   *[other] its own entry { $prev_index } is of term { $prev_term }, as prevLogTerm says
+    [0] { -prevLogIndex } 0 fits every log
+   *[other] its own entry { $prev_index } is of term { $prev_term }, as { -prevLogTerm } says
 }
-verdict-match-overstated = { $server } replied with matchIndex { $claimed }, although its log is only known to match { $leader }'s up to { $known }
+verdict-match-overstated = { $server } replied with { -matchIndex } { $claimed }, although its log is only known to match { $leader }'s up to { $known }
 verdict-deleted = { $single ->
     [yes] { $server } deleted entry { $first }, although nothing in { $leader }'s AppendEntries conflicts with it
    *[no] { $server } deleted entries { $first } to { $last }, although nothing in { $leader }'s AppendEntries conflicts with them
@@ -136,8 +153,8 @@ verdict-hint-log = { $same ->
     [yes] It reports no change of its log { $after }, but it has to be { $expected }
    *[no] Its log was { $before } and is { $after }, but it has to be { $expected }
 }
-verdict-commit-beyond-leader = { $server } raised commitIndex to { $commit }, although leaderCommit is { $told }
-verdict-commit-beyond-request = { $server } raised commitIndex to { $commit }, although { $leader }'s AppendEntries ends at index { $last }. What comes after that may not be { $leader }'s
+verdict-commit-beyond-leader = { $server } raised { -commitIndex } to { $commit }, although { -leaderCommit } is { $told }
+verdict-commit-beyond-request = { $server } raised { -commitIndex } to { $commit }, although { $leader }'s AppendEntries ends at index { $last }. What comes after that may not be { $leader }'s
 
 ## Leading, and what a server sends
 
@@ -148,38 +165,38 @@ verdict-appended-wrong-term = { $server } appended entry { $index } with term { 
 verdict-appended-unasked = { $server } appended entry { $index } with a command that no client gave it in this step
 verdict-hint-no-op = A no-op has the command null, or None in Python
 verdict-hint-forwarding = Wavetank does not support forwarding: a follower ignores a command, and its client then tries another server
-verdict-next-not-raised = { $server } left nextIndex[{ $peer }] at { $next }, although { $peer } has just confirmed entry { $end }
-verdict-match-falls = { $server } lowered matchIndex[{ $peer }] from { $old } to { $matched }. Replies arrive out of order, so keep the higher value
-verdict-match-too-high = { $server } has matchIndex[{ $peer }] = { $matched } { $cause }, although { $peer } has confirmed { $confirmed ->
+verdict-next-not-raised = { $server } left { -nextIndex }[{ $peer }] at { $next }, although { $peer } has just confirmed entry { $end }
+verdict-match-falls = { $server } lowered { -matchIndex }[{ $peer }] from { $old } to { $matched }. Replies arrive out of order, so keep the higher value
+verdict-match-too-high = { $server } has { -matchIndex }[{ $peer }] = { $matched } { $cause }, although { $peer } has confirmed { $confirmed ->
     [0] no entry
    *[other] entries only up to { $confirmed }
-} in term { $term }. A success confirms only what its `request` had: prevLogIndex plus the number of entries
+} in term { $term }. A success confirms only what its `request` had: { -prevLogIndex } plus the number of entries
 verdict-cause-other-server = because of a reply from { $from }
 verdict-cause-win = on becoming leader
 verdict-cause-old-reply = because of a reply from an earlier term
 verdict-cause-refusal = because of a refusal
 verdict-cause-reply = after a reply
 verdict-cause-no-reply = without a reply
-verdict-next-below-one = { $server } set nextIndex[{ $peer }] to { $next }, although the first entry has index 1. The same refusal can arrive more than once
-verdict-next-for-other-server = { $server } lowered nextIndex[{ $peer }] from { $old } to { $next } because of a refusal from { $from }
-verdict-next-for-old-refusal = { $server } lowered nextIndex[{ $peer }] from { $old } to { $next } because of a refusal from an earlier term
-verdict-next-for-old-request = { $server } lowered nextIndex[{ $peer }] from { $old } to { $next }, although { $peer } only refused a request of an earlier term
-verdict-commit-beyond-log = { $server } raised commitIndex to { $commit }, although its log { $end }
+verdict-next-below-one = { $server } set { -nextIndex }[{ $peer }] to { $next }, although the first entry has index 1. The same refusal can arrive more than once
+verdict-next-for-other-server = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from { $from }
+verdict-next-for-old-refusal = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from an earlier term
+verdict-next-for-old-request = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next }, although { $peer } only refused a request of an earlier term
+verdict-commit-beyond-log = { $server } raised { -commitIndex } to { $commit }, although its log { $end }
 verdict-commit-without-majority = { $server } committed entry { $commit }, although in term { $term } it is known to be only on { $names }: { $count } of { $servers } servers
 verdict-commit-of-old-term = { $server } committed entry { $commit } of term { $old } by counting its copies, although it leads term { $term }. Only an entry of the current term is committed that way
-verdict-sent-wrong-term = { $server } sent { $to } its { $kind } with term { $term }, although its currentTerm is { $own }
-verdict-sent-wrong-last = { $server } sent lastLogIndex { $last_index } and lastLogTerm { $last_term }, although its log { $end }
+verdict-sent-wrong-term = { $server } sent { $to } its { $kind } with term { $term }, although its { -currentTerm } is { $own }
+verdict-sent-wrong-last = { $server } sent { -lastLogIndex } { $last_index } and { -lastLogTerm } { $last_term }, although its log { $end }
 verdict-sent-without-office = { $server } sent AppendEntries to { $to }, although it is { $role }
-verdict-sent-wrong-previous = { $server } sent { $to } prevLogIndex { $prev_index } with prevLogTerm { $prev_term }, although its own term at index { $prev_index } is { $term }
-verdict-sent-missing-previous = { $server } sent { $to } prevLogIndex { $prev_index } with prevLogTerm { $prev_term }, although its log { $end }
-verdict-sent-wrong-entries = { $server } sent { $to } entries that don't follow prevLogIndex { $prev_index } in its own log: what would land at index { $index } is not its entry { $index }
-verdict-sent-wrong-commit = { $server } sent { $to } leaderCommit { $leader_commit }, although its commitIndex is { $commit }
+verdict-sent-wrong-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its own term at index { $prev_index } is { $term }
+verdict-sent-missing-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its log { $end }
+verdict-sent-wrong-entries = { $server } sent { $to } entries that don't follow { -prevLogIndex } { $prev_index } in its own log: what would land at index { $index } is not its entry { $index }
+verdict-sent-wrong-commit = { $server } sent { $to } { -leaderCommit } { $leader_commit }, although its { -commitIndex } is { $commit }
 
 ## Starting and saving
 
 verdict-started-as = { $server } started as { $role }
-verdict-started-with-commit = { $server } started with commitIndex { $commit }, although that entry is not committed. It has to start at 0
-verdict-started-with-term = { $server } started with currentTerm { $own }, although its disk has { $saved }
+verdict-started-with-commit = { $server } started with { -commitIndex } { $commit }, although that entry is not committed. It has to start at 0
+verdict-started-with-term = { $server } started with { -currentTerm } { $own }, although its disk has { $saved }
 verdict-started-with-vote = { $server } started with a vote for { $own }, although its disk has one for { $saved }
 verdict-started-with-log = { $server } started with the log { $own }, although its disk has { $saved }
 verdict-placeholder = { $server } has a placeholder of term 0 at the start of its log. Report only real entries: the first one in the list has index 1
@@ -189,7 +206,7 @@ verdict-not-saved = { $server } sent its { $kind } to { $to } without having sav
 verdict-unsaved-term = term { $term } (its disk had term { $saved })
 verdict-unsaved-vote = its vote for { $vote }
 verdict-unsaved-entry = entry { $missing }
-verdict-saved-wrong-term = { $server } saved term { $saved }, although its currentTerm is { $own }
+verdict-saved-wrong-term = { $server } saved term { $saved }, although its { -currentTerm } is { $own }
 verdict-saved-wrong-vote = { $server } saved a vote for { $vote } over its vote for { $old } in term { $term }
 verdict-saved-wrong-log = { $server } saved the log { $saved }, although its log is { $own }
 
@@ -203,11 +220,11 @@ verdict-stall-log = { $server }'s log is still { $log }, and leader { $leader }'
 verdict-hint-reply = The leader needs a reply to each AppendEntries
 verdict-hint-go-back = { $server } keeps refusing, so { $leader } has to go further back
 verdict-hint-send = { $leader } does not send what { $server } lacks
-verdict-stall-match = leader { $leader }'s matchIndex[{ $peer }] is still { $matched }, although { $peer } has confirmed entry { $index }. A success confirms what its `request` had
-verdict-stall-commit = leader { $leader }'s commitIndex is still { $commit }, although entry { $index } of its term is on { $names }, which is a majority
-verdict-stall-follower-commit = { $server }'s commitIndex is still { $commit }, although it has entry { $index } and got leaderCommit { $told }
-verdict-stall-leader-commit = { $leader } has not told { $server } in leaderCommit that it has committed entry { $index }
-verdict-stall-apply = { $server } has applied entries only up to { $applied }, although its commitIndex is { $commit }
+verdict-stall-match = leader { $leader }'s { -matchIndex }[{ $peer }] is still { $matched }, although { $peer } has confirmed entry { $index }. A success confirms what its `request` had
+verdict-stall-commit = leader { $leader }'s { -commitIndex } is still { $commit }, although entry { $index } of its term is on { $names }, which is a majority
+verdict-stall-follower-commit = { $server }'s { -commitIndex } is still { $commit }, although it has entry { $index } and got { -leaderCommit } { $told }
+verdict-stall-leader-commit = { $leader } has not told { $server } in { -leaderCommit } that it has committed entry { $index }
+verdict-stall-apply = { $server } has applied entries only up to { $applied }, although its { -commitIndex } is { $commit }
 verdict-single-server = A cluster of one server does not work. { $what }
 verdict-not-covered = No test of this stage got your server to { $situation ->
     [Votes] grant a vote
@@ -291,7 +308,7 @@ verdict-step-applies = { $single ->
 verdict-step-sets-timer = sets the timer `{ $name }` to { $ms } ms
 verdict-step-cancels-timer = cancels the timer `{ $name }`
 verdict-step-more = does { $hidden } more things
-verdict-step-state = is { $role } in term { $term }, votedFor { $vote }, log { $log }, commitIndex { $commit }
+verdict-step-state = is { $role } in term { $term }, { -votedFor } { $vote }, log { $log }, { -commitIndex } { $commit }
 verdict-step-nothing = does nothing
 verdict-step-fails = fails
 
@@ -398,35 +415,35 @@ verdict-rule = { $check ->
     [protocol] The program answers each input with one line of JSON in the form that the protocol describes.
     [deterministic] The same inputs must always lead to the same answers.
     [noPlaceholderEntry] The reported log holds only real entries, and the first of them has index 1.
-    [termSurvivesCrash] A server saves currentTerm before it tells anyone of it, and reads it back after a restart.
-    [voteSurvivesCrash] A server saves votedFor before it acts on that vote, and reads it back after a restart.
+    [termSurvivesCrash] A server saves { -currentTerm } before it tells anyone of it, and reads it back after a restart.
+    [voteSurvivesCrash] A server saves { -votedFor } before it acts on that vote, and reads it back after a restart.
     [logSurvivesCrash] A server saves entries before it confirms them, and reads them back after a restart.
-    [startAsFollower] Every server starts as a follower with commitIndex 0, whatever it was before.
+    [startAsFollower] Every server starts as a follower with { -commitIndex } 0, whatever it was before.
     [replyAfterFsync] Save first, then send: whatever a message promises must already be on disk.
     [leaderCountsSelfWhenDurable] A leader counts its own copy of an entry only once that copy is saved.
     [adoptHigherTerm] A server that sees a higher term in a request or a reply makes that term its own.
-    [termNeverFalls] currentTerm can only go up.
+    [termNeverFalls] { -currentTerm } can only go up.
     [termOnlyByRule] The term changes only when a server starts an election or hears of a higher term.
     [stepDownOnHigherTerm] A leader or candidate that sees a higher term becomes a follower at once.
     [refuseStaleVoteRequest] A candidate whose term is lower than the voter's gets no vote.
     [oneVotePerTerm] In each term, a server gives its vote to one candidate at most.
-    [voteKeptWithinTerm] Once votedFor is set, it stays as it is until the term changes.
-    [recordVote] votedFor names exactly the candidate that got this server's vote in the current term.
+    [voteKeptWithinTerm] Once { -votedFor } is set, it stays as it is until the term changes.
+    [recordVote] { -votedFor } names exactly the candidate that got this server's vote in the current term.
     [grantVote] A candidate gets the vote if its term is current, the vote is free, and its log is not behind.
     [logUpToDate] A candidate whose log is behind the voter's gets no vote.
     [lastTermFirst] To compare two logs, look first at the terms of their last entries: the higher one wins, whatever the lengths.
     [lengthBreaksTies] If both logs end in the same term, the candidate's must be at least as long as the voter's.
-    [clearVoteInNewTerm] Each new term brings a fresh vote, so votedFor is cleared when the term rises.
-    [sendCurrentTerm] Every request and every reply carries its sender's currentTerm.
+    [clearVoteInNewTerm] Each new term brings a fresh vote, so { -votedFor } is cleared when the term rises.
+    [sendCurrentTerm] Every request and every reply carries its sender's { -currentTerm }.
     [stopAfterRefusal] A refusal ends the handler: the remaining steps for that request are not carried out.
     [startElection] When its election timer runs out, a follower raises its term by one and becomes a candidate.
     [newElectionOnTimeout] A candidate keeps its election timer running, and tries again in the next term when it runs out.
     [electionTimerRuns] Every server that is not leader always has its election timer running.
-    [voteForSelf] A new candidate gives its own vote to itself, and notes that in votedFor.
+    [voteForSelf] A new candidate gives its own vote to itself, and notes that in { -votedFor }.
     [askAllServers] A new candidate asks every other server for its vote.
-    [describeLastEntry] lastLogIndex and lastLogTerm describe the candidate's last entry, and are 0 for an empty log.
+    [describeLastEntry] { -lastLogIndex } and { -lastLogTerm } describe the candidate's last entry, and are 0 for an empty log.
     [quorumOfAll] A candidate needs the votes of more than half of all servers, whether they answer or not.
-    [countOnlyGranted] A reply counts as a vote only if voteGranted is true.
+    [countOnlyGranted] A reply counts as a vote only if { -voteGranted } is { -true }.
     [countVotesOnce] Each server's vote counts once, however often its reply arrives.
     [leadOnMajority] A candidate becomes leader as soon as it has a majority, its own vote included.
     [resetTimerOnGrant] A server that grants its vote starts its election timer afresh.
@@ -440,11 +457,11 @@ verdict-rule = { $check ->
     [leaderKeepsOffice] A leader stays leader until it hears of a higher term.
     [onlyLeaderSends] Only a leader sends AppendEntries.
     [sendHeartbeats] A leader keeps sending AppendEntries to every server, often enough that no election timer runs out.
-    [describePreviousEntry] prevLogIndex and prevLogTerm describe the leader's own entry just before those that it sends.
-    [sendOwnEntries] The entries in a request are those that follow prevLogIndex in the leader's log, without a gap.
-    [sendCommitIndex] In each AppendEntries, leaderCommit is the leader's own commitIndex.
-    [prevLogIndex] A follower whose log ends before prevLogIndex refuses the request.
-    [prevLogTerm] A follower refuses the request if its entry at prevLogIndex has another term than prevLogTerm.
+    [describePreviousEntry] { -prevLogIndex } and { -prevLogTerm } describe the leader's own entry just before those that it sends.
+    [sendOwnEntries] The entries in a request are those that follow { -prevLogIndex } in the leader's log, without a gap.
+    [sendCommitIndex] In each AppendEntries, { -leaderCommit } is the leader's own { -commitIndex }.
+    [prevLogIndex] A follower whose log ends before { -prevLogIndex } refuses the request.
+    [prevLogTerm] A follower refuses the request if its entry at { -prevLogIndex } has another term than { -prevLogTerm }.
     [heartbeatChecked] An AppendEntries without entries is checked against the log like any other.
     [acceptMatchingEntries] If the term is current and the previous entry matches, a follower accepts the request and says so.
     [appendOnlyNew] Entries that a follower already has are not added a second time.
@@ -452,35 +469,35 @@ verdict-rule = { $check ->
     [appendNewEntries] After a follower accepts a request, each of its entries is in the log at the right index.
     [truncateOnlyOnConflict] Entries go only if a new one has the same index and another term.
     [newTailReplacesSuffix] When a conflicting entry goes, all entries after it go too.
-    [commitUpToLeaderCommit] A follower never raises commitIndex beyond what a leader has told it in leaderCommit.
-    [commitUpToLastNew] A follower commits no further than the request reaches: prevLogIndex plus the number of entries.
-    [commitNeverFalls] While a server runs, its commitIndex can only go up.
-    [followLeaderCommit] A follower that accepts a request raises commitIndex to leaderCommit, as far as that request reaches.
+    [commitUpToLeaderCommit] A follower never raises { -commitIndex } beyond what a leader has told it in { -leaderCommit }.
+    [commitUpToLastNew] A follower commits no further than the request reaches: { -prevLogIndex } plus the number of entries.
+    [commitNeverFalls] While a server runs, its { -commitIndex } can only go up.
+    [followLeaderCommit] A follower that accepts a request raises { -commitIndex } to { -leaderCommit }, as far as that request reaches.
     [onlyLeaderAppends] A server that is not leader ignores commands; its log changes only through AppendEntries.
     [leaderAppendOnly] A leader only adds to the end of its log, and leaves what is there untouched.
     [appendCommand] A leader adds each client's command to its log once, with its current term.
-    [resetMatchIndex] A new leader knows nothing of the others' logs, so every matchIndex starts at 0.
-    [creditTheSender] A reply changes nextIndex and matchIndex only for the server that sent it.
-    [matchFromRequest] matchIndex rises only as far as an accepted request reached: prevLogIndex plus the number of entries.
+    [resetMatchIndex] A new leader knows nothing of the others' logs, so every { -matchIndex } starts at 0.
+    [creditTheSender] A reply changes { -nextIndex } and { -matchIndex } only for the server that sent it.
+    [matchFromRequest] { -matchIndex } rises only as far as an accepted request reached: { -prevLogIndex } plus the number of entries.
     [dropStaleReplies] A reply counts only if it answers a request that the server made in its current term and role.
-    [nextIndexAtLeastOne] nextIndex goes down after a refusal, but never below 1.
-    [backOffOnlyOnMismatch] A leader lowers nextIndex only when a follower refuses because their logs don't match.
+    [nextIndexAtLeastOne] { -nextIndex } goes down after a refusal, but never below 1.
+    [backOffOnlyOnMismatch] A leader lowers { -nextIndex } only when a follower refuses because their logs don't match.
     [commitAfterQuorum] A leader commits an entry only when it knows that a majority has it.
     [commitOnlyCurrentTerm] A leader counts copies only for entries of its own term; older entries are committed along with those.
-    [applyOnlyCommitted] An entry is applied only after commitIndex has reached it.
+    [applyOnlyCommitted] An entry is applied only after { -commitIndex } has reached it.
     [applyOnce] Between two starts, a server applies each entry only once.
     [applyInOrder] Entries are applied in the order of the log, from index 1, and no command is skipped.
-    [raiseMatchIndex] When a follower accepts entries, the leader raises its matchIndex and nextIndex for that follower.
-    [retryAfterMismatch] When a follower's log doesn't match, the leader lowers nextIndex and tries again from there.
-    [sendNewEntries] A leader sends each follower the entries from its nextIndex on, until it has them all.
-    [commitOnMajority] Once a majority has an entry of the leader's term, the leader raises commitIndex to it.
-    [applyCommitted] Every server applies all entries up to its commitIndex.
+    [raiseMatchIndex] When a follower accepts entries, the leader raises its { -matchIndex } and { -nextIndex } for that follower.
+    [retryAfterMismatch] When a follower's log doesn't match, the leader lowers { -nextIndex } and tries again from there.
+    [sendNewEntries] A leader sends each follower the entries from its { -nextIndex } on, until it has them all.
+    [commitOnMajority] Once a majority has an entry of the leader's term, the leader raises { -commitIndex } to it.
+    [applyCommitted] Every server applies all entries up to its { -commitIndex }.
     [property] Raft's guarantees must hold at every moment, whatever crashes or gets lost.
     [handlerFails] A handler must finish without an error, even for a late, repeated or unexpected message.
-    [commitFallsByMin] A short request may lower commitIndex through min(), but it is safer to keep the higher value.
-    [matchIndexFalls] Within a term, matchIndex should only go up, even when an older reply arrives late.
-    [backOffOnOldRefusal] A refusal of a request from an earlier term says nothing about the log, so nextIndex can stay.
-    [raiseNextIndex] When a follower accepts entries, its nextIndex moves past them.
+    [commitFallsByMin] A short request may lower { -commitIndex } through min(), but it is safer to keep the higher value.
+    [matchIndexFalls] Within a term, { -matchIndex } should only go up, even when an older reply arrives late.
+    [backOffOnOldRefusal] A refusal of a request from an earlier term says nothing about the log, so { -nextIndex } can stay.
+    [raiseNextIndex] When a follower accepts entries, its { -nextIndex } moves past them.
     [heartbeatOnElection] A new leader sends every server a heartbeat at once.
     [heartbeatInterval] Heartbeats follow each other sooner than the shortest election timeout.
     [singleServer] A single server is its own majority, so it elects itself and commits without any reply.

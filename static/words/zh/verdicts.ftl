@@ -2,8 +2,25 @@
 #
 # 结论末尾不写句号，由代码补上。第一句还会单独用作标题。
 
+## 代码中的名称。不要翻译：评判程序会按学习者所用的编程语言来拼写。
+
+-currentTerm = currentTerm
+-votedFor = votedFor
+-commitIndex = commitIndex
+-nextIndex = nextIndex
+-matchIndex = matchIndex
+-lastLogIndex = lastLogIndex
+-lastLogTerm = lastLogTerm
+-prevLogIndex = prevLogIndex
+-prevLogTerm = prevLogTerm
+-leaderCommit = leaderCommit
+-voteGranted = voteGranted
+-true = true
+-false = false
+
 ## 多条结论共用的部分
 
+verdict-concat = { $first }{ $second }
 verdict-with-hint = { $finding }。{ $hint }
 verdict-hint-overdue = 它已经有 { $ms } ms 可以做这件事
 verdict-hint-extension = { $extension ->
@@ -32,14 +49,14 @@ verdict-long-log = [（另有 { $hidden } 个）{ $terms }]
 
 ## 任期、commitIndex 和应用
 
-verdict-term-falls = { $server } 把 currentTerm 从 { $before } 降到了 { $after }
+verdict-term-falls = { $server } 把 { -currentTerm } 从 { $before } 降到了 { $after }
 verdict-term-without-cause = { $server } 从任期 { $before } 进入了任期 { $after }，但既没有定时器到期，也没有消息带着这个任期
 verdict-term-not-adopted = { $server } 仍停留在任期 { $term }，但 { $from } 的 { $kind } 带着更高的任期 { $told }
 verdict-no-step-down = { $from } 的 { $kind } 使 { $server } 从任期 { $term } 进入了任期 { $told }，但它仍是{ $role }。任何服务器看到更高的任期，都要变为跟随者
-verdict-commit-falls-by-min = { $server } 把 commitIndex 从 { $before } 降到了 { $after }。AppendEntries 较短时，Figure 2 自己的 min() 就会这样；多数实现会保留较大的值
-verdict-commit-falls = { $server } 把 commitIndex 从 { $before } 降到了 { $after }
-verdict-commit-without-leader = { $server } 把 commitIndex 提高到了 { $after }，但还没有领导者提交过这个条目
-verdict-applied-uncommitted = { $server } 应用了条目 { $index }，但它的 commitIndex 是 { $commit }，日志中有 { $last } 个条目
+verdict-commit-falls-by-min = { $server } 把 { -commitIndex } 从 { $before } 降到了 { $after }。AppendEntries 较短时，Figure 2 自己的 min() 就会这样；多数实现会保留较大的值
+verdict-commit-falls = { $server } 把 { -commitIndex } 从 { $before } 降到了 { $after }
+verdict-commit-without-leader = { $server } 把 { -commitIndex } 提高到了 { $after }，但还没有领导者提交过这个条目
+verdict-applied-uncommitted = { $server } 应用了条目 { $index }，但它的 { -commitIndex } 是 { $commit }，日志中有 { $last } 个条目
 verdict-applied-zero = { $server } 应用了条目 0，但第一个条目的索引是 1
 verdict-applied-again = { $server } 已经应用到条目 { $applied }，却又应用了一次条目 { $index }
 verdict-applied-out-of-order = { $server } 还没有应用条目 { $skipped }，就应用了条目 { $index }
@@ -48,26 +65,26 @@ verdict-applied-out-of-order = { $server } 还没有应用条目 { $skipped }，
 
 verdict-vote-refused-and-granted = { $server } 拒绝了 { $from } 的请求，随后却又同意了它
 verdict-vote-wrongly-granted = { $server } 在任期 { $term } 投票给了 { $from }，但{ $why }
-verdict-vote-set-anyway = { $server } 没有同意 { $from } 的请求（因为{ $why }），却仍把 votedFor 设成了 { $from }
+verdict-vote-set-anyway = { $server } 没有同意 { $from } 的请求（因为{ $why }），却仍把 { -votedFor } 设成了 { $from }
 verdict-why-later-term = 它已经处于任期 { $term }
 verdict-why-voted = 它在该任期已经投票给了 { $other }
 verdict-why-older-log = 候选人 { $from } 的日志不如它的新：对方的日志{ $theirs }，它自己的{ $own }
-verdict-vote-not-recorded = { $server } 在任期 { $term } 把选票投给了 { $from }，但它的 votedFor 是 { $vote }
+verdict-vote-not-recorded = { $server } 在任期 { $term } 把选票投给了 { $from }，但它的 { -votedFor } 是 { $vote }
 verdict-vote-withheld = { $server } { $refused ->
     [yes] 拒绝了
    *[no] 没有回复
 } { $from } 在任期 { $term } 的投票请求，但它在该任期没有投票给别人，而且 { $from } 的日志足够新：对方的日志{ $theirs }，它自己的{ $own }
-verdict-hint-old-vote = 它投给 { $old } 的那一票属于任期 { $term }，所以任期增大时要清空 votedFor
+verdict-hint-old-vote = 它投给 { $old } 的那一票属于任期 { $term }，所以任期增大时要清空 { -votedFor }
 verdict-hint-term-first = 要先比较任期，任期较大的日志更新
 verdict-vote-not-repeated = { $server } 在任期 { $term } 已经投票给 { $from }，但请求再次到达时却拒绝了。第一次的回复可能已经丢失
-verdict-vote-changed = { $server } 在任期 { $term } 之内把 votedFor 从 { $old } 改成了 { $new }
-verdict-vote-kept = { $server } 进入新任期 { $term } 后，仍保留着任期 { $before } 的 votedFor = { $old }
-verdict-vote-unasked = { $server } 把 votedFor 设成了 { $new }，但 { $new } 在这一步并没有请求投票
+verdict-vote-changed = { $server } 在任期 { $term } 之内把 { -votedFor } 从 { $old } 改成了 { $new }
+verdict-vote-kept = { $server } 进入新任期 { $term } 后，仍保留着任期 { $before } 的 { -votedFor } = { $old }
+verdict-vote-unasked = { $server } 把 { -votedFor } 设成了 { $new }，但 { $new } 在这一步并没有请求投票
 
 ## 选举
 
 verdict-no-election = { $server } 在任期 { $before } 作为{ $was }超时，现在是任期 { $term } 的{ $role }。它应当成为任期 { $next } 的候选人
-verdict-no-vote-for-self = { $server } 成为了任期 { $term } 的候选人，但它的 votedFor 是 { $vote }
+verdict-no-vote-for-self = { $server } 成为了任期 { $term } 的候选人，但它的 { -votedFor } 是 { $vote }
 verdict-not-all-asked = { $server } 成为了任期 { $term } 的候选人，却没有向 { $unasked } 发送 RequestVote
 verdict-tally = { $names } 的选票（{ $servers } 台服务器中的 { $count } 台）
 verdict-early-win = { $server } 只得到 { $tally }，就成为了任期 { $term } 的领导者
@@ -111,19 +128,19 @@ verdict-append-wrongly-accepted = { $server } 接受了 { $request }，但{ $why
 verdict-append-refused-with-effect = { $server } 拒绝了 { $request }（因为{ $why }），却仍然{ $changed }
 verdict-append-with-effect = { $server } 因 { $request } 而{ $changed }，但{ $why }
 verdict-why-old-request = 该请求来自任期 { $term }，而 { $server } 已经处于任期 { $own }
-verdict-why-no-entry = 请求的 prevLogIndex 是 { $prev }，而它自己的日志{ $end }
-verdict-why-other-term = 请求的 prevLogTerm 是 { $term }，而它自己的条目 { $prev } 属于任期 { $own }
+verdict-why-no-entry = 请求的 { -prevLogIndex } 是 { $prev }，而它自己的日志{ $end }
+verdict-why-other-term = 请求的 { -prevLogTerm } 是 { $term }，而它自己的条目 { $prev } 属于任期 { $own }
 verdict-changed-log = 把日志从 { $before } 改成了 { $after }
-verdict-changed-commit = 把 commitIndex 提高到了 { $commit }
+verdict-changed-commit = 把 { -commitIndex } 提高到了 { $commit }
 verdict-changed-role = 退位了
 verdict-append-not-accepted = { $server } { $refused ->
     [yes] 拒绝了
    *[no] 没有回复
 } { $leader } 的 AppendEntries，但任期 { $term } 并未过时，而且{ $prev_index ->
-    [0] 为 0 的 prevLogIndex 与任何日志都匹配
-   *[other] 它自己的条目 { $prev_index } 属于任期 { $prev_term }，与 prevLogTerm 一致
+    [0] 为 0 的 { -prevLogIndex } 与任何日志都匹配
+   *[other] 它自己的条目 { $prev_index } 属于任期 { $prev_term }，与 { -prevLogTerm } 一致
 }
-verdict-match-overstated = { $server } 回复的 matchIndex 是 { $claimed }，但只能确定它的日志到索引 { $known } 为止与 { $leader } 的一致
+verdict-match-overstated = { $server } 回复的 { -matchIndex } 是 { $claimed }，但只能确定它的日志到索引 { $known } 为止与 { $leader } 的一致
 verdict-deleted = { $single ->
     [yes] { $server } 删除了条目 { $first }，但 { $leader } 的 AppendEntries 与它并不冲突
    *[no] { $server } 删除了条目 { $first } 至 { $last }，但 { $leader } 的 AppendEntries 与它们并不冲突
@@ -136,8 +153,8 @@ verdict-hint-log = { $same ->
     [yes] 它报告的日志没有变化，仍是 { $after }，但应当是 { $expected }
    *[no] 它的日志原来是 { $before }，现在是 { $after }，但应当是 { $expected }
 }
-verdict-commit-beyond-leader = { $server } 把 commitIndex 提高到了 { $commit }，但 leaderCommit 只有 { $told }
-verdict-commit-beyond-request = { $server } 把 commitIndex 提高到了 { $commit }，但 { $leader } 的 AppendEntries 只到索引 { $last }。此后的条目未必与 { $leader } 的相同
+verdict-commit-beyond-leader = { $server } 把 { -commitIndex } 提高到了 { $commit }，但 { -leaderCommit } 只有 { $told }
+verdict-commit-beyond-request = { $server } 把 { -commitIndex } 提高到了 { $commit }，但 { $leader } 的 AppendEntries 只到索引 { $last }。此后的条目未必与 { $leader } 的相同
 
 ## 领导者，以及服务器发送的消息
 
@@ -148,39 +165,39 @@ verdict-appended-wrong-term = { $server } 是任期 { $own } 的领导者，追�
 verdict-appended-unasked = { $server } 追加了条目 { $index }，但这一步没有客户端给过它其中的命令
 verdict-hint-no-op = 空操作（no-op）的命令是 null，在 Python 中是 None
 verdict-hint-forwarding = Wavetank 不支持转发：跟随者忽略命令，客户端随后会改试另一台服务器
-verdict-next-not-raised = { $peer } 刚刚确认了条目 { $end }，{ $server } 却让 nextIndex[{ $peer }] 停在 { $next }
-verdict-match-falls = { $server } 把 matchIndex[{ $peer }] 从 { $old } 降到了 { $matched }。回复可能乱序到达，所以要保留较大的值
-verdict-match-too-high = { $server } { $cause }有了 matchIndex[{ $peer }] = { $matched }，但 { $peer } 在任期 { $term } { $confirmed ->
+verdict-next-not-raised = { $peer } 刚刚确认了条目 { $end }，{ $server } 却让 { -nextIndex }[{ $peer }] 停在 { $next }
+verdict-match-falls = { $server } 把 { -matchIndex }[{ $peer }] 从 { $old } 降到了 { $matched }。回复可能乱序到达，所以要保留较大的值
+verdict-match-too-high = { $server } { $cause }有了 { -matchIndex }[{ $peer }] = { $matched }，但 { $peer } 在任期 { $term } { $confirmed ->
     [0] 还没有确认任何条目
    *[other] 只确认到条目 { $confirmed }
-}。成功的回复只确认其 `request` 中的内容：prevLogIndex 加上条目数
+}。成功的回复只确认其 `request` 中的内容：{ -prevLogIndex } 加上条目数
 verdict-cause-other-server = 因 { $from } 的回复而
 verdict-cause-win = 刚成为领导者就
 verdict-cause-old-reply = 因较早任期的回复而
 verdict-cause-refusal = 因一次拒绝而
 verdict-cause-reply = 在收到回复后
 verdict-cause-no-reply = 没有收到回复就
-verdict-next-below-one = { $server } 把 nextIndex[{ $peer }] 设成了 { $next }，但第一个条目的索引是 1。同一次拒绝可能到达不止一次
-verdict-next-for-other-server = { $server } 因 { $from } 的拒绝，把 nextIndex[{ $peer }] 从 { $old } 降到了 { $next }
-verdict-next-for-old-refusal = { $server } 因较早任期的一次拒绝，把 nextIndex[{ $peer }] 从 { $old } 降到了 { $next }
-verdict-next-for-old-request = { $server } 把 nextIndex[{ $peer }] 从 { $old } 降到了 { $next }，但 { $peer } 拒绝的只是较早任期的请求
-verdict-commit-beyond-log = { $server } 把 commitIndex 提高到了 { $commit }，但它的日志{ $end }
+verdict-next-below-one = { $server } 把 { -nextIndex }[{ $peer }] 设成了 { $next }，但第一个条目的索引是 1。同一次拒绝可能到达不止一次
+verdict-next-for-other-server = { $server } 因 { $from } 的拒绝，把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }
+verdict-next-for-old-refusal = { $server } 因较早任期的一次拒绝，把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }
+verdict-next-for-old-request = { $server } 把 { -nextIndex }[{ $peer }] 从 { $old } 降到了 { $next }，但 { $peer } 拒绝的只是较早任期的请求
+verdict-commit-beyond-log = { $server } 把 { -commitIndex } 提高到了 { $commit }，但它的日志{ $end }
 verdict-commit-without-majority = { $server } 提交了条目 { $commit }，但在任期 { $term } 只能确定它存在于 { $names } 上（{ $servers } 台服务器中的 { $count } 台）
 verdict-commit-of-old-term = { $server } 是任期 { $term } 的领导者，却通过统计副本提交了任期 { $old } 的条目 { $commit }。只有当前任期的条目才能这样提交
-verdict-sent-wrong-term = { $server } 发给 { $to } 的 { $kind } 带着任期 { $term }，但它的 currentTerm 是 { $own }
-verdict-sent-wrong-last = { $server } 发送了 lastLogIndex { $last_index } 和 lastLogTerm { $last_term }，但它的日志{ $end }
+verdict-sent-wrong-term = { $server } 发给 { $to } 的 { $kind } 带着任期 { $term }，但它的 { -currentTerm } 是 { $own }
+verdict-sent-wrong-last = { $server } 发送了 { -lastLogIndex } { $last_index } 和 { -lastLogTerm } { $last_term }，但它的日志{ $end }
 verdict-sent-without-office = { $server } 只是{ $role }，却向 { $to } 发送了 AppendEntries
-verdict-sent-wrong-previous = { $server } 向 { $to } 发送了 prevLogIndex { $prev_index } 和 prevLogTerm { $prev_term }，但它自己在索引 { $prev_index } 处的任期是 { $term }
-verdict-sent-missing-previous = { $server } 向 { $to } 发送了 prevLogIndex { $prev_index } 和 prevLogTerm { $prev_term }，但它的日志{ $end }
-verdict-sent-wrong-entries = { $server } 发给 { $to } 的条目，并不是它自己日志中紧接 prevLogIndex { $prev_index } 的那些：将落在索引 { $index } 处的不是它的条目 { $index }
-verdict-sent-wrong-commit = { $server } 向 { $to } 发送了 leaderCommit { $leader_commit }，但它的 commitIndex 是 { $commit }
+verdict-sent-wrong-previous = { $server } 向 { $to } 发送了 { -prevLogIndex } { $prev_index } 和 { -prevLogTerm } { $prev_term }，但它自己在索引 { $prev_index } 处的任期是 { $term }
+verdict-sent-missing-previous = { $server } 向 { $to } 发送了 { -prevLogIndex } { $prev_index } 和 { -prevLogTerm } { $prev_term }，但它的日志{ $end }
+verdict-sent-wrong-entries = { $server } 发给 { $to } 的条目，并不是它自己日志中紧接 { -prevLogIndex } { $prev_index } 的那些：将落在索引 { $index } 处的不是它的条目 { $index }
+verdict-sent-wrong-commit = { $server } 向 { $to } 发送了 { -leaderCommit } { $leader_commit }，但它的 { -commitIndex } 是 { $commit }
 
 ## 启动与保存
 
 verdict-started-as = { $server } 启动时的角色是{ $role }
-verdict-started-with-commit = { $server } 启动时 commitIndex 是 { $commit }，但该条目尚未提交。它应当从 0 开始
-verdict-started-with-term = { $server } 启动时 currentTerm 是 { $own }，但磁盘上的是 { $saved }
-verdict-started-with-vote = { $server } 启动时 votedFor 是 { $own }，但磁盘上的是 { $saved }
+verdict-started-with-commit = { $server } 启动时 { -commitIndex } 是 { $commit }，但该条目尚未提交。它应当从 0 开始
+verdict-started-with-term = { $server } 启动时 { -currentTerm } 是 { $own }，但磁盘上的是 { $saved }
+verdict-started-with-vote = { $server } 启动时 { -votedFor } 是 { $own }，但磁盘上的是 { $saved }
 verdict-started-with-log = { $server } 启动时日志是 { $own }，但磁盘上的是 { $saved }
 verdict-placeholder = { $server } 的日志开头有一个任期为 0 的占位条目。请只报告真实的条目：列表中第一个条目的索引是 1
 verdict-counted-unsaved = { $server } 提交条目 { $commit } 时把自己也算了进去，但它磁盘上的日志只有 { $saved }
@@ -189,8 +206,8 @@ verdict-not-saved = { $server } 向 { $to } 发送了 { $kind }，却没有保�
 verdict-unsaved-term = 任期 { $term }（当时磁盘上是任期 { $saved }）
 verdict-unsaved-vote = 投给 { $vote } 的选票
 verdict-unsaved-entry = 条目 { $missing }
-verdict-saved-wrong-term = { $server } 保存了任期 { $saved }，但它的 currentTerm 是 { $own }
-verdict-saved-wrong-vote = { $server } 在任期 { $term } 保存了 votedFor = { $vote }，覆盖了投给 { $old } 的选票
+verdict-saved-wrong-term = { $server } 保存了任期 { $saved }，但它的 { -currentTerm } 是 { $own }
+verdict-saved-wrong-vote = { $server } 在任期 { $term } 保存了 { -votedFor } = { $vote }，覆盖了投给 { $old } 的选票
 verdict-saved-wrong-log = { $server } 保存了日志 { $saved }，但它的日志是 { $own }
 
 ## 停滞，以及只有完整运行才能发现的问题
@@ -203,11 +220,11 @@ verdict-stall-log = { $server } 的日志仍是 { $log }，而领导者 { $leade
 verdict-hint-reply = 领导者的每条 AppendEntries 都需要回复
 verdict-hint-go-back = { $server } 一直在拒绝，所以 { $leader } 必须继续往前回退
 verdict-hint-send = { $leader } 没有发送 { $server } 缺少的条目
-verdict-stall-match = { $peer } 已经确认了条目 { $index }，但领导者 { $leader } 的 matchIndex[{ $peer }] 仍是 { $matched }。成功的回复确认了其 `request` 中的内容
-verdict-stall-commit = 领导者 { $leader } 的 commitIndex 仍是 { $commit }，但它本任期的条目 { $index } 已经存在于 { $names } 上，构成了多数派
-verdict-stall-follower-commit = { $server } 已有条目 { $index }，也收到了 leaderCommit { $told }，但它的 commitIndex 仍是 { $commit }
-verdict-stall-leader-commit = { $leader } 仍未通过 leaderCommit 告诉 { $server } 条目 { $index } 已提交
-verdict-stall-apply = { $server } 只应用到条目 { $applied }，但它的 commitIndex 是 { $commit }
+verdict-stall-match = { $peer } 已经确认了条目 { $index }，但领导者 { $leader } 的 { -matchIndex }[{ $peer }] 仍是 { $matched }。成功的回复确认了其 `request` 中的内容
+verdict-stall-commit = 领导者 { $leader } 的 { -commitIndex } 仍是 { $commit }，但它本任期的条目 { $index } 已经存在于 { $names } 上，构成了多数派
+verdict-stall-follower-commit = { $server } 已有条目 { $index }，也收到了 { -leaderCommit } { $told }，但它的 { -commitIndex } 仍是 { $commit }
+verdict-stall-leader-commit = { $leader } 仍未通过 { -leaderCommit } 告诉 { $server } 条目 { $index } 已提交
+verdict-stall-apply = { $server } 只应用到条目 { $applied }，但它的 { -commitIndex } 是 { $commit }
 verdict-single-server = 只有一台服务器的集群无法工作。{ $what }
 verdict-not-covered = 这个阶段的测试都没能让你的服务器{ $situation ->
     [Votes] 投出一票
@@ -291,7 +308,7 @@ verdict-step-applies = { $single ->
 verdict-step-sets-timer = 把定时器 `{ $name }` 设为 { $ms } ms
 verdict-step-cancels-timer = 取消定时器 `{ $name }`
 verdict-step-more = 还做了 { $hidden } 件事
-verdict-step-state = 现在是任期 { $term } 的{ $role }，votedFor { $vote }，日志 { $log }，commitIndex { $commit }
+verdict-step-state = 现在是任期 { $term } 的{ $role }，{ -votedFor } { $vote }，日志 { $log }，{ -commitIndex } { $commit }
 verdict-step-nothing = 什么也没做
 verdict-step-fails = 出错了
 
@@ -398,35 +415,35 @@ verdict-rule = { $check ->
     [protocol] 程序对每个输入都用一行 JSON 回答，格式须符合协议。
     [deterministic] 相同的输入必须总是得到相同的回答。
     [noPlaceholderEntry] 报告的日志只包含真实的条目，第一个条目的索引是 1。
-    [termSurvivesCrash] 服务器先保存 currentTerm 再告诉别人，重启后要把它读回来。
-    [voteSurvivesCrash] 服务器先保存 votedFor 再发出相关的消息，重启后要把它读回来。
+    [termSurvivesCrash] 服务器先保存 { -currentTerm } 再告诉别人，重启后要把它读回来。
+    [voteSurvivesCrash] 服务器先保存 { -votedFor } 再发出相关的消息，重启后要把它读回来。
     [logSurvivesCrash] 服务器先保存条目再确认它们，重启后要把它们读回来。
-    [startAsFollower] 无论之前是什么角色，服务器启动时都是跟随者，commitIndex 为 0。
+    [startAsFollower] 无论之前是什么角色，服务器启动时都是跟随者，{ -commitIndex } 为 0。
     [replyAfterFsync] 先保存，再发送：消息所承诺的内容必须已经落盘。
     [leaderCountsSelfWhenDurable] 领导者自己的副本保存之后，才能计入多数派。
     [adoptHigherTerm] 服务器在请求或回复中看到更高的任期，就要采用这个任期。
-    [termNeverFalls] currentTerm 只增不减。
+    [termNeverFalls] { -currentTerm } 只增不减。
     [termOnlyByRule] 只有发起选举或得知更高的任期时，任期才会改变。
     [stepDownOnHigherTerm] 领导者或候选人看到更高的任期，要立即变为跟随者。
     [refuseStaleVoteRequest] 任期低于投票者的候选人得不到选票。
     [oneVotePerTerm] 在每个任期中，服务器最多投票给一个候选人。
-    [voteKeptWithinTerm] votedFor 一旦设定，在任期改变之前就保持不变。
-    [recordVote] votedFor 记录的必须正是本任期得到这台服务器选票的候选人。
+    [voteKeptWithinTerm] { -votedFor } 一旦设定，在任期改变之前就保持不变。
+    [recordVote] { -votedFor } 记录的必须正是本任期得到这台服务器选票的候选人。
     [grantVote] 只要候选人的任期没有过时、日志不落后，而选票还没给别人，就要投给它。
     [logUpToDate] 日志落后于投票者的候选人得不到选票。
     [lastTermFirst] 比较两份日志时，先看最后一个条目的任期：任期大的更新，与长度无关。
     [lengthBreaksTies] 如果两份日志的最后任期相同，候选人的日志不能比投票者的短。
-    [clearVoteInNewTerm] 每个新任期都有新的一票，所以任期增大时要清空 votedFor。
-    [sendCurrentTerm] 每条请求和回复都要带上发送者的 currentTerm。
+    [clearVoteInNewTerm] 每个新任期都有新的一票，所以任期增大时要清空 { -votedFor }。
+    [sendCurrentTerm] 每条请求和回复都要带上发送者的 { -currentTerm }。
     [stopAfterRefusal] 一旦拒绝，处理就到此为止：不再执行该请求的其余步骤。
     [startElection] 选举定时器到期时，跟随者把任期加一，成为候选人。
     [newElectionOnTimeout] 候选人要让选举定时器保持运行，到期后在下一个任期重试。
     [electionTimerRuns] 不是领导者的服务器，选举定时器必须始终在运行。
-    [voteForSelf] 新的候选人把票投给自己，并记入 votedFor。
+    [voteForSelf] 新的候选人把票投给自己，并记入 { -votedFor }。
     [askAllServers] 新的候选人要向其他每台服务器请求投票。
-    [describeLastEntry] lastLogIndex 和 lastLogTerm 描述候选人的最后一个条目；日志为空时都是 0。
+    [describeLastEntry] { -lastLogIndex } 和 { -lastLogTerm } 描述候选人的最后一个条目；日志为空时都是 0。
     [quorumOfAll] 候选人需要全体服务器中过半数的选票，没有回复的服务器也算在总数里。
-    [countOnlyGranted] 只有 voteGranted 为 true 的回复才算选票。
+    [countOnlyGranted] 只有 { -voteGranted } 为 { -true } 的回复才算选票。
     [countVotesOnce] 每台服务器的选票只算一次，无论它的回复到达多少次。
     [leadOnMajority] 候选人得到多数派的选票（包括自己的一票）后，立即成为领导者。
     [resetTimerOnGrant] 服务器投出选票时，要重置选举定时器。
@@ -440,11 +457,11 @@ verdict-rule = { $check ->
     [leaderKeepsOffice] 领导者在得知更高的任期之前，一直是领导者。
     [onlyLeaderSends] 只有领导者才发送 AppendEntries。
     [sendHeartbeats] 领导者要不断向每台服务器发送 AppendEntries，频繁到没有选举定时器会到期。
-    [describePreviousEntry] prevLogIndex 和 prevLogTerm 描述领导者日志中紧挨在所发条目之前的那个条目。
-    [sendOwnEntries] 请求中的条目必须是领导者日志中紧接 prevLogIndex 的条目，中间不能有空缺。
-    [sendCommitIndex] 每条 AppendEntries 中的 leaderCommit 就是领导者自己的 commitIndex。
-    [prevLogIndex] 如果日志还没到 prevLogIndex，跟随者要拒绝请求。
-    [prevLogTerm] 如果 prevLogIndex 处条目的任期不是 prevLogTerm，跟随者要拒绝请求。
+    [describePreviousEntry] { -prevLogIndex } 和 { -prevLogTerm } 描述领导者日志中紧挨在所发条目之前的那个条目。
+    [sendOwnEntries] 请求中的条目必须是领导者日志中紧接 { -prevLogIndex } 的条目，中间不能有空缺。
+    [sendCommitIndex] 每条 AppendEntries 中的 { -leaderCommit } 就是领导者自己的 { -commitIndex }。
+    [prevLogIndex] 如果日志还没到 { -prevLogIndex }，跟随者要拒绝请求。
+    [prevLogTerm] 如果 { -prevLogIndex } 处条目的任期不是 { -prevLogTerm }，跟随者要拒绝请求。
     [heartbeatChecked] 不带条目的 AppendEntries 也要同样与日志核对。
     [acceptMatchingEntries] 只要任期没有过时、前一个条目匹配，跟随者就要接受请求并回复。
     [appendOnlyNew] 跟随者已有的条目不再重复追加。
@@ -452,35 +469,35 @@ verdict-rule = { $check ->
     [appendNewEntries] 跟随者接受请求后，其中的每个条目都要在日志中正确的索引处。
     [truncateOnlyOnConflict] 只有新条目与已有条目索引相同而任期不同时，才删除条目。
     [newTailReplacesSuffix] 删除冲突的条目时，它后面的所有条目也一并删除。
-    [commitUpToLeaderCommit] 跟随者的 commitIndex 不能超过领导者通过 leaderCommit 告知的值。
-    [commitUpToLastNew] 跟随者最多提交到请求所及之处：prevLogIndex 加上条目数。
-    [commitNeverFalls] 服务器运行期间，commitIndex 只增不减。
-    [followLeaderCommit] 跟随者接受请求后，要在请求所及的范围内把 commitIndex 提高到 leaderCommit。
+    [commitUpToLeaderCommit] 跟随者的 { -commitIndex } 不能超过领导者通过 { -leaderCommit } 告知的值。
+    [commitUpToLastNew] 跟随者最多提交到请求所及之处：{ -prevLogIndex } 加上条目数。
+    [commitNeverFalls] 服务器运行期间，{ -commitIndex } 只增不减。
+    [followLeaderCommit] 跟随者接受请求后，要在请求所及的范围内把 { -commitIndex } 提高到 { -leaderCommit }。
     [onlyLeaderAppends] 不是领导者的服务器要忽略命令，日志只能通过 AppendEntries 改变。
     [leaderAppendOnly] 领导者只在日志末尾追加，不改动已有的条目。
     [appendCommand] 领导者把客户端的每条命令追加到日志一次，并标上当前任期。
-    [resetMatchIndex] 新领导者对别人的日志一无所知，所以每个 matchIndex 都从 0 开始。
-    [creditTheSender] 一条回复只改变其发送者的 nextIndex 和 matchIndex。
-    [matchFromRequest] matchIndex 最多提高到被接受的请求所及之处：prevLogIndex 加上条目数。
+    [resetMatchIndex] 新领导者对别人的日志一无所知，所以每个 { -matchIndex } 都从 0 开始。
+    [creditTheSender] 一条回复只改变其发送者的 { -nextIndex } 和 { -matchIndex }。
+    [matchFromRequest] { -matchIndex } 最多提高到被接受的请求所及之处：{ -prevLogIndex } 加上条目数。
     [dropStaleReplies] 只有针对本任期、当前角色下所发请求的回复才算数。
-    [nextIndexAtLeastOne] 被拒绝后 nextIndex 会减小，但不能小于 1。
-    [backOffOnlyOnMismatch] 只有跟随者因日志不匹配而拒绝时，领导者才减小 nextIndex。
+    [nextIndexAtLeastOne] 被拒绝后 { -nextIndex } 会减小，但不能小于 1。
+    [backOffOnlyOnMismatch] 只有跟随者因日志不匹配而拒绝时，领导者才减小 { -nextIndex }。
     [commitAfterQuorum] 领导者确知多数派拥有某个条目之后，才能提交它。
     [commitOnlyCurrentTerm] 领导者只为本任期的条目统计副本；更早的条目随之一并提交。
-    [applyOnlyCommitted] commitIndex 到达某个条目之后，才能应用它。
+    [applyOnlyCommitted] { -commitIndex } 到达某个条目之后，才能应用它。
     [applyOnce] 在两次启动之间，服务器对每个条目只应用一次。
     [applyInOrder] 条目从索引 1 开始按日志顺序应用，不跳过任何命令。
-    [raiseMatchIndex] 跟随者接受条目后，领导者要提高它对应的 matchIndex 和 nextIndex。
-    [retryAfterMismatch] 跟随者的日志不匹配时，领导者要减小 nextIndex，并从那里重试。
-    [sendNewEntries] 领导者向每个跟随者发送从 nextIndex 开始的条目，直到对方全部拥有。
-    [commitOnMajority] 多数派拥有领导者本任期的某个条目后，领导者要把 commitIndex 提高到那里。
-    [applyCommitted] 每台服务器都要应用 commitIndex 及其之前的所有条目。
+    [raiseMatchIndex] 跟随者接受条目后，领导者要提高它对应的 { -matchIndex } 和 { -nextIndex }。
+    [retryAfterMismatch] 跟随者的日志不匹配时，领导者要减小 { -nextIndex }，并从那里重试。
+    [sendNewEntries] 领导者向每个跟随者发送从 { -nextIndex } 开始的条目，直到对方全部拥有。
+    [commitOnMajority] 多数派拥有领导者本任期的某个条目后，领导者要把 { -commitIndex } 提高到那里。
+    [applyCommitted] 每台服务器都要应用 { -commitIndex } 及其之前的所有条目。
     [property] 无论发生什么崩溃或丢失，Raft 的各项保证在任何时刻都必须成立。
     [handlerFails] 即使消息迟到、重复或出乎意料，处理函数也必须正常结束。
-    [commitFallsByMin] 较短的请求可能经由 min() 使 commitIndex 变小，但保留较大的值更稳妥。
-    [matchIndexFalls] 在一个任期内 matchIndex 应当只增不减，即使较早的回复迟到。
-    [backOffOnOldRefusal] 对较早任期请求的拒绝与日志无关，所以 nextIndex 不必改变。
-    [raiseNextIndex] 跟随者接受条目后，它的 nextIndex 要移到这些条目之后。
+    [commitFallsByMin] 较短的请求可能经由 min() 使 { -commitIndex } 变小，但保留较大的值更稳妥。
+    [matchIndexFalls] 在一个任期内 { -matchIndex } 应当只增不减，即使较早的回复迟到。
+    [backOffOnOldRefusal] 对较早任期请求的拒绝与日志无关，所以 { -nextIndex } 不必改变。
+    [raiseNextIndex] 跟随者接受条目后，它的 { -nextIndex } 要移到这些条目之后。
     [heartbeatOnElection] 新领导者立即向每台服务器发送心跳。
     [heartbeatInterval] 心跳的间隔要短于最短的选举超时。
     [singleServer] 单台服务器自己就是多数派，所以它不需要任何回复就能当选和提交。

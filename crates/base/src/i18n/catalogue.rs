@@ -1,5 +1,7 @@
 //! The catalogues of English and of the page's language, and how a message becomes text.
 
+use super::name_style::NameStyle;
+use super::numbers;
 use super::said::{Arg, Said};
 use std::ops::Range;
 use std::sync::{PoisonError, RwLock};
@@ -66,19 +68,6 @@ pub fn names() -> Vec<String> {
     })
 }
 
-/// A message as text. One that is not known shows its name: a hole in a catalogue is no reason to fail.
-pub(super) fn written(said: &Said) -> String {
-    let pattern = pattern_of(said.name()).or_else(|| {
-        take_more();
-        pattern_of(said.name())
-    });
-    match pattern {
-        // No lock is held here: arguments are messages of their own.
-        Some(pattern) => write(&pattern, said),
-        None => said.name().into(),
-    }
-}
-
 fn pattern_of(name: &str) -> Option<String> {
     super::coverage::note(name);
     within(|known| known.spoken.pattern(name).or_else(|| known.english.pattern(name)).map(String::from))
@@ -128,7 +117,9 @@ fn messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
         let end = at + line.trim_end().len();
         let name = line.find('=').map(|equals| (line[..equals].trim_end(), at + equals + 1));
         match name {
-            Some((name, pattern)) if line.starts_with(|first: char| first.is_ascii_alphabetic()) => {
+            Some((name, pattern))
+                if line.starts_with(|first: char| first.is_ascii_alphabetic() || first == '-') =>
+            {
                 found.push((at..at + name.len(), pattern..end));
             }
             _ if line.starts_with([' ', '}']) && !line.trim().is_empty() => {
@@ -143,18 +134,88 @@ fn messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
     found
 }
 
-/// A message's pattern with its arguments in their places.
-fn write(pattern: &str, said: &Said) -> String {
-    let mut text = String::with_capacity(pattern.len());
-    let mut rest = pattern.trim();
-    while let Some((before, placeable)) = rest.split_once('{') {
-        text.push_str(before);
-        let (inside, after) = placeable.split_at(end_of(placeable));
-        place(inside.trim(), said, &mut text);
-        rest = after.strip_prefix('}').unwrap_or(after);
+/// Turns messages into text, for one position in the output.
+#[derive(Clone, Copy)]
+pub(super) struct MessageFormatter<'a> {
+    names: &'a dyn NameStyle,
+    starts_sentence: bool,
+}
+
+impl<'a> MessageFormatter<'a> {
+    pub(super) fn new(names: &'a dyn NameStyle) -> Self {
+        MessageFormatter { names, starts_sentence: true }
     }
-    text.push_str(rest);
-    text
+
+    /// Returns the formatter for the position after `text`.
+    fn after(self, text: &str) -> Self {
+        if text.is_empty() {
+            self
+        } else {
+            MessageFormatter { starts_sentence: text.ends_with(". "), ..self }
+        }
+    }
+
+    /// An unknown message is shown by its name, since a gap in a catalogue is no reason to fail.
+    pub(super) fn format_message(self, message: &Said) -> String {
+        let pattern = pattern_of(message.name()).or_else(|| {
+            take_more();
+            pattern_of(message.name())
+        });
+        match pattern {
+            // The catalogues must be unlocked here, because arguments can be messages too.
+            Some(pattern) => self.format_pattern(&pattern, message),
+            None => message.name().into(),
+        }
+    }
+
+    pub(super) fn format_argument(self, argument: &Arg) -> String {
+        match argument {
+            Arg::Name(name) => {
+                self.names.spell_argument(name, self.starts_sentence).unwrap_or_else(|| name.clone())
+            }
+            Arg::Number(number) => numbers::grouped(*number),
+            Arg::Time(us) => numbers::span(*us),
+            Arg::Moment(us) => numbers::moment(*us),
+            Arg::Said(message) => self.format_message(message),
+            Arg::All(items) => {
+                let mut texts = Vec::new();
+                for item in items {
+                    let starts_sentence = self.starts_sentence && texts.is_empty();
+                    texts.push(MessageFormatter { starts_sentence, ..self }.format_argument(item));
+                }
+                numbers::list(&texts)
+            }
+        }
+    }
+
+    /// Fills a pattern in with the arguments of `message`.
+    fn format_pattern(self, pattern: &str, message: &Said) -> String {
+        let mut text = String::with_capacity(pattern.len());
+        let mut rest = pattern.trim();
+        while let Some((before, placeable)) = rest.split_once('{') {
+            text += before;
+            let (inside, after) = placeable.split_at(end_of(placeable));
+            text += &self.after(&text).format_placeable(inside.trim(), message);
+            rest = after.strip_prefix('}').unwrap_or(after);
+        }
+        text + rest
+    }
+
+    /// Formats the text between two braces: a literal, a selection among variants, an argument, a term or another message.
+    fn format_placeable(self, inside: &str, message: &Said) -> String {
+        if let Some(literal) = inside.strip_prefix('"') {
+            literal.strip_suffix('"').unwrap_or(literal).into()
+        } else if let Some((selector, variants)) = inside.split_once("->") {
+            self.format_pattern(choose(variants, argument_of(selector.trim(), message)), message)
+        } else if inside.starts_with('$') {
+            argument_of(inside, message).map(|argument| self.format_argument(argument)).unwrap_or_default()
+        } else if let Some(spelling) = inside.strip_prefix('-').and_then(|term| self.names.spell_term(term)) {
+            spelling.into()
+        } else {
+            // The referenced message gets the same arguments.
+            pattern_of(inside).map_or_else(|| inside.into(), |pattern| self.format_pattern(&pattern, message))
+        }
+    }
 }
 
 /// Where the brace closes that opened before `text`. A literal, which stands alone between its braces, may hold braces.
@@ -175,23 +236,6 @@ fn end_of(text: &str) -> usize {
         }
     }
     text.len()
-}
-
-/// What stands between two braces: an argument, a literal, another message, or a choice among variants.
-fn place(inside: &str, said: &Said, text: &mut String) {
-    if let Some(literal) = inside.strip_prefix('"') {
-        text.push_str(literal.strip_suffix('"').unwrap_or(literal));
-    } else if let Some((argument, variants)) = inside.split_once("->") {
-        let chosen = choose(variants, argument_of(argument.trim(), said));
-        text.push_str(&write(chosen, said));
-    } else if inside.starts_with('$') {
-        if let Some(argument) = argument_of(inside, said) {
-            text.push_str(&argument.to_string());
-        }
-    } else {
-        // Another message, with the same arguments.
-        text.push_str(&pattern_of(inside).map_or_else(|| inside.into(), |pattern| write(&pattern, said)));
-    }
 }
 
 fn argument_of<'a>(name: &str, said: &'a Said) -> Option<&'a Arg> {
@@ -260,16 +304,13 @@ fn next_variant(text: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::{all, say};
+    use crate::i18n::{DefaultNames, all, say};
 
-    /// A message of this text, with these arguments.
-    fn told(text: &str, mut said: Said, args: &[(&'static str, Arg)]) -> String {
-        args.iter().for_each(|(name, arg)| said.set(name, arg.clone()));
-        write(text, &said)
-    }
-
-    fn plain(text: &str, args: &[(&'static str, Arg)]) -> String {
-        told(text, Said::new("test"), args)
+    /// Formats a pattern with these arguments.
+    fn plain(pattern: &str, args: &[(&'static str, Arg)]) -> String {
+        let mut message = Said::new("test");
+        args.iter().for_each(|(name, arg)| message.set(name, arg.clone()));
+        MessageFormatter::new(&DefaultNames).format_pattern(pattern, &message)
     }
 
     #[test]

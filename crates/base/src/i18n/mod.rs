@@ -15,6 +15,7 @@ mod chinese;
 mod coverage;
 #[cfg(not(feature = "external-catalog"))]
 mod english;
+mod name_style;
 mod numbers;
 mod said;
 mod written;
@@ -23,6 +24,8 @@ pub use catalogue::{add, names, source, speak, spoken, take_more};
 #[cfg(not(feature = "external-catalog"))]
 pub use chinese::CHINESE;
 pub use coverage::record_with;
+#[doc(hidden)]
+pub use name_style::{DefaultNames, NameStyle};
 #[doc(hidden)]
 pub use said::say;
 pub use said::{Arg, Said, all, clauses};

@@ -1,6 +1,5 @@
 //! Numbers, times and lists: each is written by one function, whoever says it.
 
-use super::said::Arg;
 use super::say;
 
 /// A number in groups of three digits: 1,234,567.
@@ -50,13 +49,13 @@ fn decimal(units: u64, digits: u32) -> String {
 }
 
 /// "S1, S2 and S3"; the language says what stands between.
-pub(super) fn list(all: &[Arg]) -> String {
+pub(super) fn list(all: &[String]) -> String {
     let Some((last, others)) = all.split_last() else { return say!("list-none").to_string() };
-    let Some((first, others)) = others.split_first() else { return last.to_string() };
+    let Some((first, others)) = others.split_first() else { return last.clone() };
     let some = others
         .iter()
-        .fold(first.to_string(), |some, next| say!("list-next", some, next = next.to_string()).to_string());
-    say!("list-last", some, last = last.to_string()).to_string()
+        .fold(first.clone(), |some, next| say!("list-next", some, next = next.as_str()).to_string());
+    say!("list-last", some, last = last.as_str()).to_string()
 }
 
 #[cfg(test)]
@@ -76,7 +75,7 @@ mod tests {
         );
         let names = |count: usize| {
             let names = ["S1", "S2", "S3", "S4"];
-            list(&names[..count].iter().map(|name| Arg::from(*name)).collect::<Vec<_>>())
+            list(&names[..count].iter().map(|name| name.to_string()).collect::<Vec<_>>())
         };
         assert_eq!([0, 1, 2, 4].map(names), ["none", "S1", "S1 and S2", "S1, S2, S3 and S4"]);
     }

@@ -1,26 +1,38 @@
 //! What is said, as text in the language of the page.
 
+use super::catalogue::MessageFormatter;
+use super::name_style::{DefaultNames, NameStyle};
 use super::said::{Arg, Said};
-use super::{catalogue, numbers};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
+impl Said {
+    /// Formats the message, with its names spelled in the given style.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn format_with(&self, names: &dyn NameStyle) -> String {
+        MessageFormatter::new(names).format_message(self)
+    }
+}
+
+impl Arg {
+    /// Formats the argument, with its names spelled in the given style.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn format_with(&self, names: &dyn NameStyle) -> String {
+        MessageFormatter::new(names).format_argument(self)
+    }
+}
+
 impl fmt::Display for Said {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&catalogue::written(self))
+        f.write_str(&self.format_with(&DefaultNames))
     }
 }
 
 impl fmt::Display for Arg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Arg::Name(name) => f.write_str(name),
-            Arg::Number(number) => f.write_str(&numbers::grouped(*number)),
-            Arg::Time(us) => f.write_str(&numbers::span(*us)),
-            Arg::Moment(us) => f.write_str(&numbers::moment(*us)),
-            Arg::Said(said) => said.fmt(f),
-            Arg::All(all) => f.write_str(&numbers::list(all)),
-        }
+        f.write_str(&self.format_with(&DefaultNames))
     }
 }
 

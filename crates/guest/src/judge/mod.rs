@@ -31,7 +31,7 @@ pub struct Finding {
     pub check: Check,
     pub kind: Kind,
     /// What happened, with the values that were compared.
-    pub sentence: String,
+    pub sentence: Arg,
     /// How many other mistakes would explain the step as well. The finding with the least doubt is reported.
     pub doubt: usize,
     pub server: Option<ServerId>,
@@ -40,7 +40,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub fn new(check: Check, server: impl Into<Option<ServerId>>, sentence: String) -> Finding {
+    pub fn new(check: Check, server: impl Into<Option<ServerId>>, sentence: Arg) -> Finding {
         Finding { check, kind: Kind::Error, sentence, doubt: 0, server: server.into(), habit: None }
     }
 

@@ -3,8 +3,10 @@
 use super::kit::ApplyMessage;
 use super::messages::{command_payload, empty_disk, unsigned};
 use crate::checks::{Check, Cost};
+use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::raft::{Entry, Index, Log, ServerId, Term};
+use crate::words::concat_text;
 
 /// The first command that was applied at each index, from 1, and by whom.
 pub struct AppliedCommands {
@@ -57,9 +59,9 @@ impl AppliedCommands {
     pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<Finding> {
         let (index, at) = (unsigned(message.index), &message.at);
         let sends = if at.is_empty() {
-            format!("{server} restarts with")
+            concat_text!(server, " restarts with")
         } else {
-            format!("At {at}, {server} applies")
+            concat_text!(format!("At {at}, "), server, " applies")
         };
         match &message.restore {
             // Some solutions apply their placeholder, or an empty snapshot in its place. Neither tells a service anything.
@@ -74,10 +76,14 @@ impl AppliedCommands {
         server: ServerId,
         index: u64,
         commands: Option<&[Option<u64>]>,
-        sends: &str,
+        sends: &Arg,
     ) -> Option<Finding> {
         let wrong = |what: String| {
-            Some(Finding::new(Check::RestoreSnapshot, server, format!("{sends} a snapshot {what}")))
+            Some(Finding::new(
+                Check::RestoreSnapshot,
+                server,
+                concat_text!(sends.clone(), " a snapshot ", what),
+            ))
         };
         let Some(commands) = commands else {
             return wrong("whose bytes no call of Snapshot has given".into());
@@ -92,9 +98,10 @@ impl AppliedCommands {
         None
     }
 
-    fn apply(&mut self, server: ServerId, index: u64, command: Option<u64>, sends: &str) -> Option<Finding> {
+    fn apply(&mut self, server: ServerId, index: u64, command: Option<u64>, sends: &Arg) -> Option<Finding> {
         let Service { last, highest, .. } = self.services[server.slot()];
-        let finding = |check, what: String| Finding::new(check, server, format!("{sends} {what}"));
+        let finding =
+            |check, what: String| Finding::new(check, server, concat_text!(sends.clone(), " ", what));
         // A server that saves lastApplied goes on from there after a restart.
         let may_follow = if last == 0 { highest } else { last };
         if index == 0 || index > may_follow + 1 {
@@ -110,15 +117,15 @@ impl AppliedCommands {
                 let log = &mut self.services[server.slot()].log;
                 log.truncate_after(Index(index - 1));
                 log.extend(&[Entry { term: Term(0), payload: command_payload(command) }]);
-                let earlier = if by == server { "it had".into() } else { format!("{by} has") };
-                let what = format!(
-                    "{} at index {index}, where {earlier} applied {}",
-                    describe(command),
-                    describe(first)
+                let earlier = if by == server { "it had".into() } else { concat_text!(by, " has") };
+                let sentence = concat_text!(
+                    "State Machine Safety is violated. ",
+                    sends.clone(),
+                    format!(" {} at index {index}, where ", describe(command)),
+                    earlier,
+                    format!(" applied {}", describe(first))
                 );
-                let mut finding = finding(Check::Property, what);
-                finding.sentence.insert_str(0, "State Machine Safety is violated. ");
-                return Some(finding);
+                return Some(Finding::new(Check::Property, server, sentence));
             }
             Some(_) => {}
         }

@@ -5,12 +5,14 @@ use super::kit::{Kit, KitInput, RunSettings};
 use super::messages::command_number;
 use super::part::LabPart;
 use super::recovery::replicate;
+use super::server_names::LabServerNames;
 use super::trial::{LabTrial, begin, isolate};
 use crate::checks::Check;
 use crate::raft::{ServerId, TimerRange};
 use crate::recovery::{SECOND_US, keep_leader};
 use crate::sim::{Action, Options, Setup};
 use crate::timing::Timing;
+use crate::words::concat_text;
 
 /// The probe ends after `ELECTIONS` elections, or at `PROBE_US`.
 const ELECTIONS: usize = 16;
@@ -80,8 +82,10 @@ pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
     let findings = &trial.host().findings;
     let misread =
         findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
-    let why = misread
-        .map(|it| format!("its fields may not mean what they do in Figure 2: {}", it.finding.sentence));
+    let why = misread.map(|it| {
+        concat_text!("its fields may not mean what they do in Figure 2: ", it.finding.sentence.clone())
+            .format_with(&LabServerNames)
+    });
     findings.obstacle.clone().or(why)
 }
 

@@ -11,6 +11,7 @@ use super::seat::LabSeat;
 use crate::check::{Property, Violation};
 use crate::checks::{Check, Cost};
 use crate::guest_host::GuestHost;
+use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::process::lock;
 use crate::raft::{self, Index, ServerId, Timer, TimerRange};
@@ -19,6 +20,7 @@ use crate::sim::{Event, EventId, Setup, What};
 use crate::step::{Effect, Input, Step};
 use crate::timeline::answers::{Answer, Answers};
 use crate::timing::Timing;
+use crate::words::concat_text;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
@@ -111,7 +113,7 @@ impl LabHost {
         lock(&self.kit).step(server, KitInput::Inspect, 0, &[]).ok()?.deadlock
     }
 
-    fn fail(&mut self, server: Option<ServerId>, sentence: &str, error: KitError) {
+    fn fail(&mut self, server: Option<ServerId>, sentence: impl Into<Arg>, error: KitError) {
         let finding = Finding::new(error.check, server, sentence.into());
         self.findings.add(LabFinding { quote: error.quote, ..self.findings.date(finding) });
     }
@@ -134,7 +136,7 @@ impl LabHost {
             .map_err(|error| {
                 let verb =
                     if error.check == Check::HandlerFails { "panics" } else { "can't be tested further" };
-                self.fail(Some(server), &format!("{server} {verb}"), error);
+                self.fail(Some(server), concat_text!(server, " ", verb), error);
             })
             .ok()?;
         let received = if let KitInput::Message(id) = input { self.calls.deliver(id) } else { None };
@@ -190,7 +192,7 @@ impl LabHost {
         }
         if let Some(at) = &answer.busy {
             let sentence = format!("The loop at {at} spins without sleeping or blocking");
-            self.record(Finding::new(Check::BusyLoop, server, sentence).into_habit(Cost::BusyCore));
+            self.record(Finding::new(Check::BusyLoop, server, sentence.into()).into_habit(Cost::BusyCore));
         }
     }
 
@@ -225,7 +227,7 @@ impl GuestHost for LabHost {
         if self.steps >= STEPS_MAX {
             let sentence =
                 format!("The servers send messages without end: the run has taken {STEPS_MAX} steps");
-            self.record(Finding::new(Check::Protocol, server, sentence));
+            self.record(Finding::new(Check::Protocol, server, sentence.into()));
             return None;
         }
         let earlier = self.seats.remove(&server).filter(|_| input != KitInput::Start);

@@ -16,6 +16,7 @@ mod part;
 mod recovery;
 mod report;
 mod seat;
+mod server_names;
 mod severity;
 mod storm;
 mod suite;

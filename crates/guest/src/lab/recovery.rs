@@ -8,6 +8,7 @@ use crate::judge::Finding;
 use crate::raft::ServerId;
 use crate::recovery::{ENTRY_US, SECOND_US, in_office, keep_leader, with_a_leader};
 use crate::sim::Action;
+use crate::words::concat_text;
 
 // These times are for the paper's scale.
 /// How often a command is given again, as the course's tester does.
@@ -48,9 +49,14 @@ pub fn replicate(trial: &mut LabTrial) {
         let server =
             if behind.contains(&leader) { leader } else { behind.first().copied().unwrap_or(leader) };
         let last = trial.host().applied.last_index(server);
-        let sentence = format!(
-            "{server} has not applied command {first} or a later one within {seconds} s on a healthy network. \
-             The leader is {leader}, and the last index that {server} applied is {last}"
+        let sentence = concat_text!(
+            server,
+            format!(" has not applied command {first} or a later one within {seconds} s"),
+            " on a healthy network. The leader is ",
+            leader,
+            ", and the last index that ",
+            server,
+            format!(" applied is {last}")
         );
         trial.fail(Kind::Stall, Check::ApplyCommitted, server, sentence);
         false
@@ -75,7 +81,8 @@ fn find_deadlock(trial: &mut LabTrial) {
     }
     trial.pass(trial.timing().long(DEADLOCK_US));
     if let Some((server, wait)) = list_waits(trial).into_iter().find(|wait| earlier.contains(wait)) {
-        let sentence = format!("{server} has been deadlocked since {} ms", wait.since_us / 1000);
+        let sentence =
+            concat_text!(server, format!(" has been deadlocked since {} ms", wait.since_us / 1000));
         let findings = &mut trial.host().findings;
         let found = findings.date(Finding::new(Check::Deadlock, server, sentence));
         findings.add(LabFinding { quote: wait.lines.join("\n"), ..found });

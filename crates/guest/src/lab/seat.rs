@@ -11,6 +11,7 @@ use crate::raft::{self, Body, Durable, HardState, Index, RoleName, ServerId, Ter
 use crate::sim::Server;
 use crate::sim::guest::Report;
 use crate::step::{Effect, Input, Mail, State, Step, suffix};
+use crate::words::concat_text;
 
 pub struct LabSeat {
     server: ServerId,
@@ -174,12 +175,13 @@ impl LabSeat {
             finding.check,
             Check::TermSurvivesCrash | Check::VoteSurvivesCrash | Check::LogSurvivesCrash
         ) {
-            finding.sentence += &match &self.saved_at {
+            let hint = match &self.saved_at {
                 Some(at) => format!(
                     ". It is not in the state that it last saved, at {at}, or Make does not read it back"
                 ),
                 None => ". It has saved nothing since it started".into(),
             };
+            finding.sentence = concat_text!(finding.sentence, hint);
         }
         finding
     }
@@ -249,8 +251,11 @@ impl LabSeat {
 /// A candidate's own vote counts once it wins, so by then it has to be saved.
 fn find_unsaved_win(step: &Step) -> Option<Finding> {
     let (server, term) = (step.server, step.after.term);
-    let sentence =
-        || format!("{server} became leader of term {term} without having saved its vote for itself");
     let is_saved = step.disk_after().hard == HardState { term, voted_for: Some(server) };
-    (step.wins() && !is_saved).then(|| Finding::new(Check::VoteSurvivesCrash, server, sentence()))
+    if !step.wins() || is_saved {
+        return None;
+    }
+
+    let predicate = format!(" became leader of term {term} without having saved its vote for itself");
+    Some(Finding::new(Check::VoteSurvivesCrash, server, concat_text!(server, predicate)))
 }

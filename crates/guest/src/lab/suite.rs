@@ -5,7 +5,7 @@ use super::findings::{LabFinding, RunFindings};
 use super::host::LabExaminee;
 use super::kit::Kit;
 use super::part::LabPart;
-use super::report::{renumber, write_failure, write_verdict};
+use super::report::{write_failure, write_verdict};
 use super::storm::{LabStorm, STORM_US};
 use crate::checks::Check;
 use crate::explore::for_seeds;
@@ -171,7 +171,6 @@ impl<'a> LabSuite<'a> {
         );
         trouble.map_or(Ok(()), Err)?;
         errors.sort_by_key(|(_, error)| (error.rank(), error.finding.doubt));
-        result.obstacle = result.obstacle.as_deref().map(renumber);
         result.outcome.notes = notes.iter().map(write_verdict).collect();
         result.outcome.others = errors.iter().skip(1).map(|(_, error)| write_verdict(error)).collect();
         if let Some((seed, worst)) = errors.first().filter(|_| progress(result.outcome.storms)) {
@@ -214,7 +213,10 @@ fn show(examinee: LabExaminee, seed: u64, known: &LabFinding, shrinks: bool) -> 
              from outside. The first time: {}",
             write_verdict(known).sentence
         );
-        return Failure { test, ..Failure::without_run(&Finding::new(Check::Deterministic, None, sentence)) };
+        return Failure {
+            test,
+            ..Failure::without_run(&Finding::new(Check::Deterministic, None, sentence.into()))
+        };
     };
     write_failure(&trial, &end, test)
 }

@@ -23,7 +23,7 @@ pub fn prose(text: &str) -> Html {
 
 /// The items of a list, with the names of the learner's language.
 fn items(screen: &WriteScreen, list: Said) -> Vec<Html> {
-    Naming::of(screen.language().name).rename(&list.to_string()).split(" | ").map(prose).collect()
+    list.format_with(&Naming::of(screen.language().name)).split(" | ").map(prose).collect()
 }
 
 fn take_part(screen: &WriteScreen) {

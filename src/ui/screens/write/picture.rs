@@ -36,7 +36,7 @@ fn facts(row: &Row, naming: Naming) -> Vec<String> {
         say!("stage-role", role).into(),
         term.into(),
         vote.into(),
-        naming.rename(&format!("commitIndex {commit}")),
+        format!("{} {commit}", naming.spell("commitIndex")),
     ]
 }
 

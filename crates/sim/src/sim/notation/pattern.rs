@@ -3,7 +3,7 @@
 use super::reach::{Unknown, objections_despite};
 use super::server_pattern::ServerPattern;
 use super::{Objection, Shorthand, pasted, spelling};
-use crate::i18n::Said;
+use crate::i18n::{NameStyle, Said, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
 use crate::spelling::shortened;
 
@@ -20,6 +20,14 @@ pub struct Pattern {
     /// else, or [`Pattern::of_size`] says how many there are.
     pub may_be_part: bool,
     notes: Vec<Said>,
+}
+
+/// Spells each server with the name that was typed for it.
+impl NameStyle for Pattern {
+    fn spell_argument(&self, name: &str, _starts_sentence: bool) -> Option<String> {
+        let typed = self.servers.iter().find(|typed| typed.server.to_string() == name)?;
+        Some(typed.label().into())
+    }
 }
 
 impl Pattern {
@@ -70,7 +78,14 @@ impl Pattern {
         self.servers.iter().all(|server| server.check().is_ok())
     }
 
-    /// A sentence about S1, S2 and so on, with the names that were typed for them.
+    /// Formats an objection with the server names that were typed.
+    #[must_use]
+    pub fn describe_objection(&self, objection: &Objection) -> String {
+        say!("error-objection", why = objection.why.clone(), section = objection.section).format_with(self)
+    }
+
+    /// Replaces S1, S2 and so on in finished text. Only programs written against earlier releases use this.
+    #[doc(hidden)]
     #[must_use]
     pub fn with_labels(&self, sentence: &str) -> String {
         let words = sentence.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric());
