@@ -91,11 +91,22 @@ mod slow {
         }
     }
 
+    /// Returns the seeds for the nth habit. Only the long tier has the time for all of them.
+    fn choose_seeds(nth: u64, is_first_part: bool) -> Range<u64> {
+        if is_long() {
+            0..LabSuite::STORMS
+        } else if is_first_part {
+            // The seed modulo 5 selects the cluster's size: these give five, three and four servers.
+            5 * nth + 1..5 * nth + 4
+        } else {
+            nth..nth + 1
+        }
+    }
+
     #[test]
     fn no_habit_is_an_error() {
         let correct = ("", LabPart::A, vec!["-"]);
         for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
-            let storms = if is_long() { 0..LabSuite::STORMS } else { nth..nth + 1 };
             let mut parts: Vec<_> = LabPart::ALL.into_iter().filter(|part| *part >= first).collect();
             // Outside the long tier, the habits take turns with the later parts.
             if !is_long() && !name.is_empty() && parts.len() > 2 {
@@ -103,9 +114,11 @@ mod slow {
             }
             with_suite(name, &[], |suite| {
                 for part in parts {
-                    let LabOutcome { outcome, obstacle, .. } = test(suite, part, storms.clone());
+                    let seeds = choose_seeds(nth, part == first);
+                    let LabOutcome { outcome, obstacle, .. } = test(suite, part, seeds.clone());
                     assert_eq!(outcome.failure.map(|failure| failure.told()), None, "{name} in {part:?}");
-                    assert!(outcome.steps > 500);
+                    assert_eq!(outcome.storms, seeds.end - seeds.start, "{name} in {part:?}");
+                    assert!(outcome.steps > 500 * outcome.storms, "{name} in {part:?}");
                     let is_black_box =
                         part == LabPart::D || ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
                     assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");
