@@ -1,4 +1,4 @@
-//! What a verdict tells a learner whose code is unlike the starter.
+//! Tests that reports stay helpful for servers whose design differs from the starter code.
 
 use crate::own::own;
 use crate::patches::{Patch, read};
@@ -21,7 +21,7 @@ fn assert_says(failure: &Failure, piece: &str) {
     assert!(failure.told().contains(piece), "no `{piece}` in:\n{}", failure.told());
 }
 
-/// Our own server, with each of its answers changed.
+/// Wraps a server, and passes each of its answers through a function that changes it.
 struct Altered<F>(Box<dyn Program>, F);
 
 impl<F: FnMut(&Value, &mut Value) + Send> Program for Altered<F> {
@@ -74,7 +74,8 @@ fn a_declared_election_timeout_sets_the_time_scale() {
 
 #[test]
 fn a_stage_that_missed_a_situation_does_not_pass() {
-    // Once it has led, it never stands again. Only stage 2 has a scene for that.
+    // This server never starts an election after it has been leader. Only stage 2 has a scenario that detects
+    // this directly.
     let start = process(
         &patch(
             "-class Server:\n+class Server:\n+    uses = ['ticks']\n+    has_led = False\n@\n\

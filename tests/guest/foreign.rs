@@ -1,4 +1,4 @@
-//! Other people's Raft, through the adapters in peers/guests. `cargo xtask` builds those, and then runs these.
+//! Tests third-party Raft libraries through the adapters in peers/guests, which `cargo xtask` builds first.
 
 use crate::{LIMIT, assert_no_false_alarm, process, stage};
 use std::ffi::OsString;

@@ -1,4 +1,5 @@
-//! The Go lab's fixture (`tests/lab`) with each of its bugs and habits. These need Go on the PATH.
+//! Tests the Go solution in `tests/lab` with each of its planted bugs and harmless deviations ("habits").
+//! Needs Go on the PATH.
 
 mod slow {
     use crate::{Start, is_long, process};
@@ -34,7 +35,7 @@ mod slow {
         suite.test(part, storms, false, &mut |_| true).unwrap()
     }
 
-    /// Begins with the storm that is likely to fail. If storms change, that only costs time.
+    /// Tries all seeds until one fails, beginning with `likely`. An outdated `likely` only costs time.
     fn find_failure(suite: &LabSuite, part: LabPart, likely: u64) -> Option<Failure> {
         let first = if is_long() { 0 } else { likely };
         (first..LabSuite::STORMS)
@@ -81,7 +82,8 @@ mod slow {
             );
             let recording = run.unwrap().branches.remove(0).recording;
             let replayed = Run::replay(&recording).unwrap();
-            // A server without a recorded answer is paused for good.
+            // A replay pauses a server whose answer was not recorded, so extra paused servers reveal missing
+            // answers.
             let silent = replayed.world().servers().iter().filter(|server| server.paused).count();
             let pauses = recording
                 .actions

@@ -1,4 +1,4 @@
-//! A run that goes on while its guests play ahead of it, as in the page.
+//! Tests live runs, in which a learner's servers are simulated ahead of the page.
 
 use crate::LIMIT;
 use crate::own::own;
@@ -39,7 +39,7 @@ fn actions_in_a_run_that_was_played_ahead_lead_to_a_recording_that_replays() {
     let start = own(Options::default(), &[]);
     let suite = Suite::new(&start, LIMIT, 1);
     let mut timeline = begin(&suite);
-    // The steps are uneven, so that actions take the place of all kinds of events.
+    // The interval is uneven, so that the actions interrupt all kinds of events.
     for round in 0..40 {
         run_until(&suite, &mut timeline, 400_000 + round * 37_000).unwrap();
         let server = ServerId::new(1).unwrap();

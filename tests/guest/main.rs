@@ -1,4 +1,4 @@
-//! `wavetank test` on servers that are right, on servers with a known mistake, and on other people's.
+//! Tests `wavetank test` on correct servers, on servers with a planted mistake, and on third-party libraries.
 
 mod fairness;
 mod foreign;
@@ -14,7 +14,7 @@ use std::ffi::OsString;
 use std::time::Duration;
 use wavetank_guest::{Failure, Launch, Outcome, Program, Stage, Suite, TrialKind};
 
-/// Far more than a step takes, even on a machine that runs many tests at once.
+/// The time limit for one step. It is ample even on a machine that runs many tests at once.
 const LIMIT: Duration = Duration::from_secs(60);
 
 const RANDOM_DRILLS: u64 = 400;
@@ -34,14 +34,15 @@ fn stage(suite: &Suite, stage: Stage, seed: u64) -> Outcome {
     suite.stage(stage, seed, &mut |_, _, _| true)
 }
 
-/// Plays a stage's table of cases, its first random drills and one seed of each scene, or one storm.
+/// Runs part of a stage: its fixed step tests, the first random ones and one seed of each scenario, or one
+/// fault run.
 fn sample(suite: &Suite, stage: Stage, seed: u64, drills: u64) -> Outcome {
     suite.stage(stage, seed, &mut |kind, done, all| {
         kind == TrialKind::Drill && done + RANDOM_DRILLS < all + drills
     })
 }
 
-/// What a learner would be told first.
+/// Returns the failure of the first stage that fails.
 fn first_failure(start: Start) -> Option<Failure> {
     let suite = Suite::new(start, LIMIT, 1).stopping_early();
     Stage::ALL.into_iter().find_map(|one| stage(&suite, one, 0).failure)
@@ -59,7 +60,7 @@ fn passed_steps(name: &str, outcome: Outcome) -> u64 {
     }
 }
 
-/// A sample of each stage passes. The long tier plays whole stages.
+/// Asserts that a sample of each stage's tests passes. The long tier runs whole stages.
 #[track_caller]
 fn assert_sample_passes(name: &str, start: Start, seed: u64) {
     if is_long() {
@@ -72,7 +73,8 @@ fn assert_sample_passes(name: &str, start: Start, seed: u64) {
     println!("{name}: no error in {steps} steps");
 }
 
-/// All stages pass, with ten storms for the last. In the long tier, whole stages pass for a million steps.
+/// Asserts that all stages pass, with ten fault runs for the last. The long tier repeats whole stages for a
+/// million steps.
 #[track_caller]
 fn assert_no_false_alarm(name: &str, start: Start) {
     let suite = Suite::new(start, LIMIT, 2);

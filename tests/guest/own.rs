@@ -1,4 +1,5 @@
-//! Our own server as a guest. With all rules it passes, whatever its options; with one off, that rule is named.
+//! Tests our own server through the guest protocol. It must pass with any options, and a rule that is
+//! switched off must be named.
 
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};

@@ -21,7 +21,8 @@ pub struct Style {
 }
 
 pub const PLAIN: Style = Style { factor: 1.0, polls: false };
-/// With election timeouts of 50 to 100 ms, the paper's, and 2.4 to 4.8 s.
+/// The timer styles besides the default. Their election timeouts are 50 to 100 ms, the paper's, or 2.4 to 4.8
+/// s.
 pub const OTHER_STYLES: [Style; 5] = [
     Style { factor: 1.0, polls: true },
     Style { factor: 16.0, polls: false },
@@ -32,11 +33,11 @@ pub const OTHER_STYLES: [Style; 5] = [
 
 pub struct Patch {
     pub name: String,
-    /// The checks that name the mistake rightly.
+    /// The checks that are accepted as a diagnosis of the planted mistake.
     pub checks: Vec<String>,
-    /// The stage that has to name it, or that a legal variant affects most.
+    /// The stage that must detect the mistake, or that a legal variant affects most.
     pub stage: Option<Stage>,
-    /// Whole lines, and what replaces them.
+    /// Pairs of whole source lines and their replacements.
     hunks: Vec<(String, String)>,
 }
 
@@ -70,7 +71,8 @@ impl Patch {
         self.styled_command(PLAIN)
     }
 
-    /// Writes the server beside the kit, and returns the command that runs it in this style.
+    /// Writes the patched server beside `wavetank.py`, and returns the command that runs it with this timer
+    /// style.
     pub fn styled_command(&self, style: Style) -> Vec<OsString> {
         // Tests run at the same time, and must not rewrite each other's files.
         let test = std::thread::current().name().unwrap_or_default().replace(':', "-");

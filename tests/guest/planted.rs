@@ -1,4 +1,5 @@
-//! Legal variants of the Python solution pass, its habits earn notes, and its mistakes are named, in every style.
+//! Tests patched Python solutions in every timer style: legal variants pass, harmless deviations get notes,
+//! and mistakes are diagnosed.
 
 use crate::patches::{Patch, read};
 use crate::{LIMIT, process, stage};
@@ -53,7 +54,8 @@ mod slow {
     use crate::{assert_sample_passes, is_long, passed_steps, sample};
     use wavetank_guest::Outcome;
 
-    /// The long tier tries every style, and CI one style for a sample of the patches.
+    /// Returns the timer styles for the nth patch: all in the long tier, and otherwise one for a sample of
+    /// the patches.
     fn styles(nth: usize, every: usize) -> Vec<Style> {
         let sampled = nth.is_multiple_of(every).then_some(OTHER_STYLES[nth / every % OTHER_STYLES.len()]);
         if is_long() { OTHER_STYLES.into() } else { sampled.into_iter().collect() }
@@ -74,7 +76,7 @@ mod slow {
         outcome.failure.as_ref().is_some_and(|failure| checks.contains(&failure.verdict.check))
     }
 
-    /// How many inputs the script has, or what is wrong with the verdict.
+    /// Tests a planted mistake. Returns the number of inputs in its report, or why the verdict is wrong.
     fn find_mistake(mistake: &Patch, style: Style, seed: u64) -> Result<usize, String> {
         let Patch { name, checks, stage, .. } = mistake;
         let start = process(&mistake.styled_command(style));
@@ -153,7 +155,7 @@ mod slow {
     #[test]
     fn mistakes_get_the_same_verdict_in_other_styles() {
         let mistakes = mistakes();
-        // Timers are what a style changes, so the mistakes with them are always tried with polling.
+        // Mistakes with timers are always tried with polling too, since polling changes how they show.
         let is_about_timers = |mistake: &Patch| mistake.checks[0].contains("Time");
         let styles = |nth, mistake| {
             if is_about_timers(mistake) && !is_long() { vec![OTHER_STYLES[0]] } else { styles(nth, 6) }

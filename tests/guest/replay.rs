@@ -1,4 +1,5 @@
-//! A failing run opens without the guest's code, can only be watched, and is refused or harmless when it is damaged.
+//! Tests the recordings of failed tests: they replay without the server's code, refuse actions that need it,
+//! and never panic when damaged.
 
 use crate::own::own;
 use crate::{LIMIT, first_failure};

@@ -1,10 +1,10 @@
-//! The same recording gives the same digest, on every machine: storms in Figure 2's world and over all of Raft,
-//! kept as recordings in `tests/golden/storms.txt` with what they came to. The tests in the browser compare with
-//! the same list. What a seed's storm is may change with any version ([`wavetank::sim::chaos`]); what a recording
-//! means may not, without [`wavetank::timeline::SEMANTICS`].
+//! Tests that a recording gives the same digest on every machine and in every language.
+//! `tests/golden/storms.txt` holds recorded fault runs with their digests, and the browser tests use the same
+//! list. The faults that a seed generates may change in any version ([`wavetank::sim::chaos`]). A recording's
+//! replay may only change with [`wavetank::timeline::SEMANTICS`].
 //!
-//! When a change of meaning is meant, the list is made anew by `WAVETANK_GOLDEN=write cargo test --test locale digests::`,
-//! from what chaos plans then.
+//! After an intended change, regenerate the list:
+//! `WAVETANK_GOLDEN=write cargo test --test locale digests::`.
 
 use crate::common::digests as storms;
 use crate::common::golden_storms as golden;
@@ -16,18 +16,18 @@ use wavetank::raft::Rule;
 use wavetank::timeline::{Document, Run, SEMANTICS};
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/storms.txt");
-/// How many storms of each kind are kept.
+/// The number of fault runs of each kind in the golden file.
 const STORMS: u64 = 40;
-/// How many of those that are partly done by hand.
+/// The number of partly manual runs in the golden file.
 const BY_HAND: u64 = 10;
 
-/// A line of the list.
+/// Formats a run as a line of the golden file.
 fn line(name: &str, run: &Run) -> String {
     let link = Document::of(run.recording()).to_link().expect("a storm is short enough for a link");
     format!("{name}\t{}\t{}\t{link}\n", run.digest(), run.world().events())
 }
 
-/// The list, as chaos makes it now.
+/// Generates the golden file's content from the current fault generator.
 fn made_anew() -> String {
     let plain = (0..STORMS).map(|seed| line(&format!("figure2 {seed}"), &storms::storm(seed)));
     let all = (0..STORMS).map(|seed| line(&format!("all {seed}"), &storms::storm_of_all(seed)));
@@ -68,7 +68,7 @@ fn no_promise_falls_in_the_storms_of_this_version() {
     }
 }
 
-/// Reworded or translated, a run is the same.
+/// Rewording or translating messages must not change a run's digest.
 #[test]
 fn no_word_of_the_catalogue_reaches_a_digest() {
     let _catalog = crate::lock_catalog();

@@ -1,11 +1,11 @@
-//! What is counted stands in the singular at a count of 1.
+//! Tests that messages use the singular for a count of 1.
 
 use wavetank::i18n::{Arg, Said, names};
 
 /// The arguments that count something of which there may be just one.
 const COUNTS: &str = "actions depth entries events_a keys moments of of_old rate states steps tries votes";
 const PLURALS: &str = "actions entries events keys moments runs states steps voters votes";
-/// These are said only of more than one.
+/// The messages that are never used with a count of 1.
 const NEVER_ONE: [&str; 2] = ["error-state-entries", "event-vote-not-all"];
 
 #[test]

@@ -1,5 +1,4 @@
-//! The catalogues as Fluent's own library reads them: every file is right by its syntax, and every message is written the same by
-//! it and by our reader.
+//! Tests that `fluent-bundle` parses every catalogue file, and formats every message as our own reader does.
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey};
@@ -8,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use wavetank::i18n::{Arg, Said};
 
-/// What an argument may be in a message: a text that selects nothing, numbers, and whatever the message has a variant for.
+/// The arguments of a message, each with the keys of the variants that it selects among.
 type Arguments = BTreeMap<String, BTreeSet<String>>;
 
 /// The texts of all messages of a language, by name.
 type Patterns<'a> = BTreeMap<&'a str, Pattern<&'a str>>;
 
-/// The files of a language.
+/// Returns the path and the text of each catalogue file of a language.
 fn files(language: &str) -> Vec<(String, String)> {
     let folder = format!("{}/static/words/{language}", env!("CARGO_MANIFEST_DIR"));
     let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
@@ -27,7 +26,7 @@ fn languages() -> Vec<String> {
     folders.map(|name| name.into_string().unwrap()).collect()
 }
 
-/// The arguments of a message, and of those that it refers to: they are written with the same ones.
+/// Collects the arguments of a message, including those of the messages that it refers to.
 fn collect(pattern: &Pattern<&str>, all: &Patterns, found: &mut Arguments) {
     for element in &pattern.elements {
         let PatternElement::Placeable { expression } = element else { continue };
@@ -56,7 +55,8 @@ fn collect(pattern: &Pattern<&str>, all: &Patterns, found: &mut Arguments) {
     }
 }
 
-/// An argument for us and for Fluent: one of the variants, a number, or a text; a different one each time.
+/// Returns the same argument value for both readers. `round` cycles through the variant keys, a plain text
+/// and some numbers.
 fn value(variants: &BTreeSet<String>, round: usize) -> (Arg, FluentValue<'static>) {
     const NUMBERS: [u64; 5] = [0, 1, 2, 5, 21];
     let texts: Vec<String> = variants
@@ -108,7 +108,8 @@ fn fluent_reads_every_file_and_writes_every_message_as_we_do() {
                 for round in 0..40 {
                     let (mut ours, mut theirs) = (Said::new(name), FluentArgs::new());
                     for (place, (argument, variants)) in arguments.iter().enumerate() {
-                        // So that all pairs of values occur.
+                        // Each argument cycles at its own rate, so that their values occur in many
+                        // combinations.
                         let (our, their) = value(variants, round / (place + 1) + place);
                         ours.set(argument.clone().leak(), our);
                         theirs.set(argument.clone(), their);

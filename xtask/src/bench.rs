@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: measurements, never tests. Each part runs even if one before it failed.
+//! `cargo xtask bench`: runs the benchmarks. Each part runs even if an earlier one failed.
 
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, run};
@@ -6,8 +6,8 @@ use crate::setup;
 use crate::{browser, builds, project, trunk};
 use std::path::{Path, PathBuf};
 
-/// Measures the simulator natively, then the page in a browser, then our peers; or, if that is asked for, what
-/// `cargo xtask dist` has left in dist/: beside another build (`--against`), by Lighthouse, or both.
+/// Benchmarks the native simulator, the page in a browser, and other implementations. With `--against` or
+/// `--lighthouse`, it measures the already built page in dist/ instead.
 pub fn bench(options: &Options) -> Outcome {
     let against = options.value("--against");
     if options.has("--lighthouse") {
@@ -56,7 +56,7 @@ fn peers() -> Outcome {
     run(cargo().args(["run", "--quiet", "--release", "--manifest-path", manifest]))
 }
 
-/// The page in dist/ and another build of it, in turn.
+/// Benchmarks the page in dist/ and another build of it alternately.
 fn beside(other: &str, rounds: u32) -> Outcome {
     let pages = [page_in("dist")?, page_in(other)?];
     setup::node_modules("tests/page")?;
@@ -70,7 +70,7 @@ fn rounds(text: &str) -> Outcome<u32> {
     rounds.ok_or_else(|| format!("`{text}` is no number of rounds: give 7 or more, an odd one."))
 }
 
-/// Lighthouse on one page, or on two in turn.
+/// Runs Lighthouse on one build of the page, or on two alternately.
 fn lighthouse(folder: &str, against: Option<&str>) -> Outcome {
     let pages = [folder].into_iter().chain(against).map(page_in).collect::<Outcome<Vec<_>>>()?;
     setup::node_modules("tests/page")?;
@@ -79,7 +79,7 @@ fn lighthouse(folder: &str, against: Option<&str>) -> Outcome {
     run(measure.env("CHROME", browser::chrome()?))
 }
 
-/// A folder with a page that was built before.
+/// Returns the full path of a folder, or an error if it holds no built page.
 fn page_in(folder: &str) -> Outcome<PathBuf> {
     let page = project::root().join(folder);
     if page.join("index.html").is_file() {

@@ -1,4 +1,4 @@
-//! A Chrome or Chromium, and the chromedriver that fits it; in CI browsers of other makes as well.
+//! Finds or installs Chrome or Chromium with a matching chromedriver, and in CI other browsers too.
 
 use crate::run::{Outcome, command, output, run, step};
 use std::env;
@@ -9,13 +9,13 @@ use std::path::{Path, PathBuf};
 const CHROMES: [&str; 5] =
     ["chromium", "google-chrome", "google-chrome-stable", "chromium-browser", "chrome"];
 
-/// Where macOS keeps it.
+/// The browser's usual paths on macOS.
 const MAC_CHROMES: [&str; 2] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
 ];
 
-/// Where Windows keeps it, below the folders that these variables name.
+/// The environment variables that name the folders where Windows installs browsers.
 const WINDOWS_FOLDERS: [&str; 3] = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"];
 const WINDOWS_CHROMES: [&str; 2] =
     ["Google/Chrome/Application/chrome.exe", "Chromium/Application/chrome.exe"];
@@ -36,7 +36,7 @@ pub fn set_up() -> Outcome<Browser> {
         return Ok(browser);
     }
     if may_install() {
-        // A font goes along: a machine without any would show the page as empty boxes.
+        // Install a font too: without any, the page's text would be empty boxes.
         let packages = ["chromium", "chromium-driver", "fonts-dejavu-core"];
         let what = "installing Chromium and its driver from the distribution";
         step(what, "2 minutes", || install(&packages))?;
@@ -44,7 +44,7 @@ pub fn set_up() -> Outcome<Browser> {
     pair(&chromes(), &drivers()).ok_or_else(|| missing(&chromes(), &drivers(), env::consts::OS))
 }
 
-/// A browser alone, for what needs no driver.
+/// Finds or installs a browser, for tasks that need no chromedriver.
 pub fn chrome() -> Outcome<PathBuf> {
     match chromes().into_iter().next() {
         Some((path, _)) => Ok(path),
@@ -52,7 +52,7 @@ pub fn chrome() -> Outcome<PathBuf> {
     }
 }
 
-/// Chromium without its own interface, which makes each page cheaper.
+/// Chromium without its user interface, which opens pages more cheaply.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The browser for the many tests of the published page: the headless shell if there is one, unless CHROME names another.
@@ -70,8 +70,8 @@ const OTHERS: [(&str, &str); 4] = [
     ("Xvfb", "xvfb"),
 ];
 
-/// Browsers of other makes for the page tests, which pass over what is not there. Only CI (`CI=true`) has them installed,
-/// where that may be done; it may fail.
+/// In CI (`CI=true`), tries to install the optional browsers. A failure is tolerated, since the page tests
+/// skip a missing browser.
 pub fn others() {
     let there = |program: &str| crate::setup::on_path(Path::new(program)).is_some();
     let missing = absent(there);
@@ -84,15 +84,15 @@ pub fn others() {
     }
 }
 
-/// The packages of programs that are not there.
+/// Returns the Debian packages of the optional browsers that are not installed.
 fn absent(there: impl Fn(&str) -> bool) -> Vec<&'static str> {
     OTHERS.iter().filter(|(program, _)| !there(program)).map(|(_, package)| *package).collect()
 }
 
-/// A program that runs, and the major version that it tells.
+/// A program's path and major version.
 type Versioned = (PathBuf, u32);
 
-/// The first browser and driver of one version.
+/// Returns the first browser and driver that have the same major version.
 fn pair(chromes: &[Versioned], drivers: &[Versioned]) -> Option<Browser> {
     chromes.iter().find_map(|(chrome, version)| {
         let (driver, _) = drivers.iter().find(|(_, other)| other == version)?;
@@ -100,7 +100,8 @@ fn pair(chromes: &[Versioned], drivers: &[Versioned]) -> Option<Browser> {
     })
 }
 
-/// What to do when there is no pair, on the system that Rust calls `system`.
+/// Returns advice for when no browser has a matching driver. `system` is the operating system, as Rust names
+/// it.
 fn missing(chromes: &[Versioned], drivers: &[Versioned], system: &str) -> String {
     let Some((_, chrome)) = chromes.first() else {
         let install = match system {
@@ -119,7 +120,7 @@ fn missing(chromes: &[Versioned], drivers: &[Versioned], system: &str) -> String
     )
 }
 
-/// All browsers that run here, the one that was asked for first.
+/// Lists the installed browsers, beginning with the one that `CHROME` names.
 fn chromes() -> Vec<Versioned> {
     let asked = env::var_os("CHROME").map(PathBuf::from);
     let at_home = env::home_dir().into_iter().flat_map(|home| MAC_CHROMES.map(|path| home.join(&path[1..])));
@@ -142,7 +143,7 @@ fn by_its_folder(chrome: &Path) -> Option<Versioned> {
     Some((chrome.into(), names.filter_map(|name| major(&name)).max()?))
 }
 
-/// All drivers that run here; GitHub's runners keep theirs in a folder of its own.
+/// Lists the installed chromedrivers. GitHub's runners keep theirs in a separate folder.
 fn drivers() -> Vec<Versioned> {
     let asked = env::var_os("CHROMEDRIVER").map(PathBuf::from);
     let runner = env::var_os("CHROMEWEBDRIVER").map(|folder| Path::new(&folder).join("chromedriver"));
@@ -150,20 +151,20 @@ fn drivers() -> Vec<Versioned> {
     asked.into_iter().chain(runner).chain([usual]).filter_map(versioned).collect()
 }
 
-/// The program's full path and its major version; `None` if it does not run (Ubuntu's `chromium`
-/// may be but a signpost).
+/// Returns a program's full path and major version. `None` if it does not run: Ubuntu's `chromium` may be
+/// only a stub.
 fn versioned(program: PathBuf) -> Option<Versioned> {
     let path = crate::setup::on_path(&program)?;
     let text = output(command(&path).arg("--version"))?;
     Some((path, major(&text)?))
 }
 
-/// 156 of "Chromium 156.0.8078.79 built on Debian".
+/// Extracts the major version, such as 156 from "Chromium 156.0.8078.79 built on Debian".
 fn major(text: &str) -> Option<u32> {
     text.split_whitespace().find_map(|word| word.split_once('.')?.0.parse().ok())
 }
 
-/// Whether we may install: root, on a system with apt-get.
+/// Whether system packages can be installed, which needs root and apt-get.
 pub fn may_install() -> bool {
     output(command("id").arg("-u")).is_some_and(|user| user == "0")
         && crate::setup::on_path(Path::new("apt-get")).is_some()
@@ -188,7 +189,7 @@ fn ask(packages: &[&str], mut answers: impl BufRead) -> Outcome {
 /// Installs packages of the distribution. Outside CI, and without `--yes`, it asks first.
 pub fn install(packages: &[&str]) -> Outcome {
     if !is_ci() && !env::args().any(|word| word == YES) {
-        // Input that is no terminal may never end, and nobody is there to answer.
+        // Without a terminal, treat the answer as no: reading standard input might block forever.
         if stdin().is_terminal() { ask(packages, stdin().lock())? } else { ask(packages, empty())? }
     }
     let _lock = crate::setup::lock("apt")?;

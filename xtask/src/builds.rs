@@ -1,5 +1,6 @@
-//! `cargo xtask bench --builds DIR`: the simulator beside that of another checkout. One program (peers/builds) is built
-//! with both, and they run in turns, so that whatever else the machine does hits both alike.
+//! `cargo xtask bench --builds DIR`: compares the simulator's speed with that of another checkout. One
+//! program (peers/builds) is built against both, and they run alternately, so that other load on the machine
+//! affects both alike.
 
 use crate::project;
 use crate::run::{Outcome, cargo, command, output, run};
@@ -7,10 +8,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Recordings that the other build makes. Only those count that both builds replay to the same digest.
+/// How many fault runs the other build records. Only those are used that both builds replay to the same
+/// digest.
 const STORMS: &str = "1000";
 
-/// What is measured: the argument, what it is, and whether less is better.
+/// The benchmarks: the program's argument, a description, and whether a lower value is better.
 const MEASUREMENTS: [(&str, &str, bool); 9] = [
     ("checks", "simulated minutes a second, recordings replayed with all checks", false),
     ("replay", "the same, with events, digest and trace", false),
@@ -23,7 +25,7 @@ const MEASUREMENTS: [(&str, &str, bool); 9] = [
     ("seek", "milliseconds to any moment of an hour, 95th percentile", true),
 ];
 
-/// Measures both in `rounds` rounds, and prints a table.
+/// Benchmarks both checkouts `rounds` times, and prints a table.
 pub fn beside(other: &str, rounds: u32) -> Outcome {
     let theirs = project::root().join(other);
     if !theirs.join("src/lib.rs").is_file() {
@@ -58,7 +60,7 @@ pub fn beside(other: &str, rounds: u32) -> Outcome {
     Ok(())
 }
 
-/// Builds the program with the library of a checkout, as the project's own manifest builds it.
+/// Builds the benchmark program against a checkout's library, with this project's build settings.
 fn build(name: &str, checkout: &Path) -> Outcome<PathBuf> {
     let folder = project::target().join("builds").join(name);
     let source = project::root().join("peers/builds/src/main.rs");
@@ -86,7 +88,7 @@ fn build(name: &str, checkout: &Path) -> Outcome<PathBuf> {
     Ok(target.join("release").join(name))
 }
 
-/// Storms that the other build has planned, and that both replay to the same digest.
+/// Records fault runs with the other build, and keeps those that both builds replay to the same digest.
 fn recordings([ours, theirs]: &[PathBuf; 2]) -> Outcome<PathBuf> {
     let folder = project::target().join("builds").join("storms");
     let _ = fs::remove_dir_all(&folder);
@@ -110,7 +112,7 @@ fn recordings([ours, theirs]: &[PathBuf; 2]) -> Outcome<PathBuf> {
     }
 }
 
-/// The median with the least and the greatest.
+/// Formats the median of the measurements, with their minimum and maximum.
 fn spread(numbers: &[f64], digits: usize) -> String {
     let mut sorted = numbers.to_vec();
     sorted.sort_by(f64::total_cmp);

@@ -7,7 +7,7 @@ use crate::run::Outcome;
 pub const ENGLISH: &str = "en";
 const FOLDER: &str = "static/words";
 
-/// All languages, by their codes.
+/// Returns the codes of all languages that have a catalogue.
 pub fn languages() -> Outcome<Vec<String>> {
     let folders = std::fs::read_dir(project::root().join(FOLDER))
         .map_err(|error| format!("{FOLDER} cannot be read: {error}."))?;
@@ -17,7 +17,7 @@ pub fn languages() -> Outcome<Vec<String>> {
     Ok(codes)
 }
 
-/// The messages of a language, one a piece, without remarks.
+/// Returns the source text of each message of a language, without comments.
 pub fn language(code: &str) -> Outcome<Vec<String>> {
     let folder = project::root().join(FOLDER).join(code);
     if !folder.is_dir() {
@@ -29,7 +29,7 @@ pub fn language(code: &str) -> Outcome<Vec<String>> {
     Ok(messages(&files.collect::<Outcome<Vec<String>>>()?.join("\n")))
 }
 
-/// The messages of a file: each begins at the beginning of a line.
+/// Splits a Fluent file into its messages and terms, each of which begins in the first column.
 pub fn messages(file: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {

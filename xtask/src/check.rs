@@ -1,4 +1,4 @@
-//! `cargo xtask check`: what can be said about the code without running it.
+//! `cargo xtask check`: formatting, lints and the project's own static checks.
 
 use crate::options::Options;
 use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
@@ -33,7 +33,7 @@ pub fn check(options: &Options) -> Outcome {
         ("clippy, wasm32", clippy_wasm),
         ("docs", docs),
     ];
-    // Names that earlier releases had.
+    // Accept the names that checks had in earlier releases.
     let only = only.map(|name| match name {
         "floors" | "walks" => "layers",
         "rooms" => "cycles",
@@ -57,7 +57,8 @@ pub fn check(options: &Options) -> Outcome {
     if failed.is_empty() { Ok(()) } else { Err(format!("to be mended: {}.", failed.join("; "))) }
 }
 
-/// The project's files must agree. Another command line on PATH is only told of: we bring our own.
+/// Checks that the project's files pin the same wasm-bindgen. Another version on the PATH is only mentioned,
+/// since we install our own.
 fn versions_agree() -> Outcome {
     let wanted = versions::read()?.wasm_bindgen;
     match setup::tool_version("wasm-bindgen".as_ref()) {
@@ -70,8 +71,8 @@ fn versions_agree() -> Outcome {
     Ok(())
 }
 
-/// Each lock file says which versions its workspace is built with. One that is out of date has cargo choose anew, or
-/// refuse where it may not.
+/// Checks that every Cargo.lock is up to date. Otherwise cargo would choose new versions, or fail under
+/// `--locked`.
 fn locks() -> Outcome {
     let listed = output(command("git").args(["ls-files", "--", "Cargo.lock", "*/Cargo.lock"]));
     let listed =
@@ -92,7 +93,7 @@ fn locks() -> Outcome {
     }
 }
 
-/// All workspaces.
+/// Checks the formatting of all Cargo workspaces.
 fn fmt() -> Outcome {
     run(cargo().args(["fmt", "--all", "--check"]))?;
     run(cargo().args(["fmt", "--manifest-path", "peers/Cargo.toml", "--check"]))?;
@@ -124,7 +125,7 @@ fn go_lint() -> Outcome {
 /// Runs a script of tools/lint.
 fn javascript(script: &str) -> Outcome {
     setup::node_modules("tools/lint")?;
-    // The types of the editor come with its package.
+    // The type check needs the declarations in the code editor's npm package.
     setup::node_modules(".")?;
     run(npm().args(["--prefix", "tools/lint", "run", "--silent", script]))
 }
@@ -135,7 +136,7 @@ fn clippy_native() -> Outcome {
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
-/// The page, the package and the tests in the browser; the other tests are native only.
+/// Runs clippy on the code that is built for WebAssembly: the page, the npm package and the browser tests.
 fn clippy_wasm() -> Outcome {
     let mut clippy = cargo();
     clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
@@ -143,7 +144,7 @@ fn clippy_wasm() -> Outcome {
         .args(["--lib", "--bin", "page", "--bin", "judge", "--test", "browser", "--", "-D", "warnings"]))
 }
 
-/// With the page and the package, so that every module is documented.
+/// Runs rustdoc with the features of the page and the npm package, so that it covers every module.
 fn docs() -> Outcome {
     let mut doc = cargo();
     doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm"]).args(setup::FOR_WASM);

@@ -1,7 +1,7 @@
-//! No import cycles within a layer: of two modules of one folder at most one imports the other, directly or through others.
+//! Checks that the modules of a folder have no import cycles.
 //!
-//! A folder's own file (`mod.rs`) is the idea that the folder is: it may define what its modules share, and say how they
-//! work together. So it is no member of a ring. What it only hands on is looked up where it comes from.
+//! The parent module (`mod.rs`) is exempt: it may both define what its children share and use them. An import
+//! of one of its re-exports counts as an import of the module that defines the item.
 
 use crate::imports::{Module, imports, module_of};
 use crate::project;
@@ -12,17 +12,15 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Folders whose modules may import each other, each with the reason.
 const ONE_TEXT: [(&str, &str); 1] = [("raft", "the protocol is one text about one state, in chapters")];
 
-/// One file.
+/// The imports and re-exports of one source file.
 struct Source {
-    /// The module that it is.
     module: Module,
-    /// What it imports.
     imports: Vec<Module>,
-    /// What it hands on: under which name, and where it comes from.
+    /// The original path of each re-exported name.
     hands_on: BTreeMap<String, Module>,
 }
 
-/// Reads every source and says which modules form rings.
+/// Reads every source file, and reports the import cycles.
 pub fn check() -> Outcome {
     let files: Vec<_> =
         project::sources()?.into_iter().map(|(path, text)| (module_of(&path), text)).collect();
@@ -34,13 +32,13 @@ pub fn check() -> Outcome {
     }
 }
 
-/// Sources, given by the modules that they are and their texts.
+/// Extracts the imports of files, each given by its module path and its text.
 fn read_all(files: &[(Module, String)]) -> Vec<Source> {
     let modules: BTreeSet<&Module> = files.iter().map(|(module, _)| module).collect();
     files.iter().map(|(module, text)| read(module, text, &children(module, &modules))).collect()
 }
 
-/// The rings among these sources, each as a sentence.
+/// Describes each import cycle among these files in a sentence.
 fn rings(sources: &[Source]) -> Vec<String> {
     let folders: BTreeSet<&[String]> = sources
         .iter()
@@ -68,13 +66,13 @@ fn read(module: &Module, text: &str, children: &[String]) -> Source {
     Source { module: module.clone(), imports: paths(&kept), hands_on }
 }
 
-/// Parts what a file hands on (`pub use …;`) from everything else.
+/// Separates the tokens of a file's re-exports (`pub use …;`) from all others.
 fn split(all: Vec<Token>) -> (Vec<Token>, Vec<Token>) {
     let name = |token: &Token, word: &str| matches!(&token.kind, Kind::Name(name) if name == word);
     let (mut kept, mut handed) = (Vec::new(), Vec::new());
     let mut inside = false;
     for (at, token) in all.iter().enumerate() {
-        // `pub use` and `pub(crate) use`; the word `pub` itself may stay where it is.
+        // Matches `pub use` and `pub(crate) use`. The visibility itself need not move with the re-export.
         let visible = at > 0 && (name(&all[at - 1], "pub") || matches!(all[at - 1].kind, Kind::Mark(')')));
         inside |= visible && name(token, "use");
         if inside { &mut handed } else { &mut kept }.push(token.clone());
@@ -83,7 +81,7 @@ fn split(all: Vec<Token>) -> (Vec<Token>, Vec<Token>) {
     (kept, handed)
 }
 
-/// The rings among the modules of one folder.
+/// Describes the import cycles among the modules of one folder.
 fn rings_of(folder: &[String], sources: &[Source]) -> Vec<String> {
     if ONE_TEXT.iter().any(|(name, _)| *name == folder.join("::")) {
         return Vec::new();
@@ -114,7 +112,8 @@ fn rings_of(folder: &[String], sources: &[Source]) -> Vec<String> {
     rings
 }
 
-/// The module of a folder that a path leads to; none, if it leads elsewhere or to what the folder's own file defines.
+/// Returns the child module of `folder` that a path refers to. `None` if the path leads elsewhere, or to an
+/// item of the parent module.
 fn room(path: &[String], folder: &[String], sources: &[Source]) -> Option<String> {
     let name = path.strip_prefix(folder)?.first()?;
     let is_module =
@@ -140,7 +139,7 @@ fn reached<'a>(from: &str, doors: &'a BTreeMap<String, BTreeSet<String>>) -> BTr
     found
 }
 
-/// The imports within a ring.
+/// Describes the imports among the members of a cycle.
 fn back(ring: &[&str], doors: &BTreeMap<String, BTreeSet<String>>) -> String {
     let inside = |room: &str| {
         let to: Vec<&str> = doors[room].iter().map(String::as_str).filter(|to| ring.contains(to)).collect();

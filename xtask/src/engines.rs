@@ -1,5 +1,6 @@
-//! The examples of docs/campaigns.md. Those for GNU parallel and Slurm run on this machine, and come to what one run over
-//! the same seeds comes to; those for Kubernetes and GitHub are held against what is published about their files.
+//! Tests the examples of distributed fuzzing in docs/campaigns.md. Those for GNU parallel and Slurm run
+//! locally, and must give the same totals as one run over the same seeds. Those for Kubernetes and GitHub
+//! Actions are only validated.
 
 use crate::browser::may_install;
 use crate::run::{Outcome, cargo, command, output, run, step};
@@ -10,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 const DOCUMENT: &str = "docs/campaigns.md";
 
-/// The seeds and shards of the examples, and as many as take half a minute.
+/// Text replacements that reduce the examples' seeds and shards to about half a minute of work.
 const SMALLER: [(&str, &str); 4] = [
     ("0..1000000", "0..2000"),
     ("64", "6"),
@@ -22,13 +23,14 @@ const SMALLER: [(&str, &str); 4] = [
 const ENGINES: [(&str, &str); 4] =
     [("parallel", "parallel"), ("rsync", "rsync"), ("sshd", "openssh-server"), ("sbatch", "slurm-wlm")];
 
-/// Carries the schemas that Kubernetes publishes; a version for each of its own.
+/// The version of kubernetes-validate, which bundles the schemas of the Kubernetes release of the same
+/// number.
 const KUBERNETES_VALIDATE: &str = "1.37.0";
 
-/// The heading above an example, and how it is looked at.
+/// The heading above an example in the docs, and the function that tests it.
 type Example = (&'static str, fn(&str) -> Outcome);
 
-/// Looks at every example. How many were as they should be, and how many were not.
+/// Tests every example, and returns how many passed and how many failed.
 pub fn test() -> Outcome<(u64, u64)> {
     let examples: [Example; 4] = [
         ("GNU parallel", |example| campaign("parallel", example)),
@@ -49,7 +51,7 @@ pub fn test() -> Outcome<(u64, u64)> {
     Ok((passed, failed))
 }
 
-/// The first block of code below a heading.
+/// Returns the first code block below a Markdown heading.
 fn example(text: &str, heading: &str) -> Outcome<String> {
     let below = text.split_once(&format!("\n## {heading}\n")).map(|(_, below)| below);
     let block = below.and_then(|below| below.split_once("\n```")?.1.split_once('\n')?.1.split_once("\n```"));
@@ -57,7 +59,7 @@ fn example(text: &str, heading: &str) -> Outcome<String> {
     block.map(|(block, _)| format!("{block}\n")).ok_or_else(missing)
 }
 
-/// An empty folder for an example.
+/// Creates an empty working folder for an example.
 fn folder(name: &str) -> Outcome<PathBuf> {
     let folder = project::target().join("xtask").join("engines").join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -65,7 +67,7 @@ fn folder(name: &str) -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-/// Runs an example in small, as the script of that name stops it and starts it again.
+/// Runs a scaled-down example under the named script, which interrupts and resumes it.
 fn campaign(name: &str, example: &str) -> Outcome {
     let there = |program: &str| {
         setup::on_path(Path::new(program)).is_some() || Path::new("/usr/sbin").join(program).exists()
@@ -99,13 +101,13 @@ fn campaign(name: &str, example: &str) -> Outcome {
     if merged == alone { Ok(()) } else { Err(format!("the shards come to {merged}, one run to {alone}.")) }
 }
 
-/// What runs have come to, as `fuzz` and `merge` write it alike.
+/// Extracts the totals from a line of JSON that `wavetank fuzz` or `wavetank merge` printed.
 fn sums(line: &str) -> Option<String> {
     let (_, sums) = line.split_once("\"runs\":")?;
     Some(sums.split_once('}')?.0.to_owned())
 }
 
-/// Holds a manifest against the schema of its kind.
+/// Validates a Kubernetes manifest against its schema.
 fn manifest(example: &str) -> Outcome {
     let file = folder("kubernetes")?.join("job.yaml");
     project::write(&file, example)?;
@@ -113,7 +115,7 @@ fn manifest(example: &str) -> Outcome {
     run(command(program).arg("--strict").arg(file))
 }
 
-/// Has a workflow looked through by actionlint.
+/// Checks a GitHub workflow with actionlint.
 fn workflow(example: &str) -> Outcome {
     let file = folder("github")?.join("campaign.yml");
     project::write(&file, example)?;

@@ -1,4 +1,5 @@
-//! What must stand in no committed file: paths of somebody's machine, addresses of a registry.
+//! Checks that no committed file contains a path of a developer's machine, or the address of a package
+//! registry.
 
 use crate::project;
 use crate::run::{Outcome, command, output};
@@ -6,14 +7,14 @@ use crate::run::{Outcome, command, output};
 /// The one source that Cargo.lock may name: crates.io under its usual name.
 const CRATES_IO: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
-/// Reads every file that git knows or would take, and says where something must go.
+/// Checks every file that git does not ignore, and reports the offending lines.
 pub fn check() -> Outcome {
     let list = output(command("git").args(["ls-files", "--cached", "--others", "--exclude-standard"]));
     let list = list.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed any file.")?;
     let machine = machine_paths();
     let mut count = 0;
     for file in list.lines() {
-        // Pictures and what has just been removed are not text to look through.
+        // Skip binary files, and files that were just deleted.
         let Ok(text) = project::read(file) else { continue };
         for (line, what) in faults(file, &text, &machine) {
             eprintln!("{file}:{line}: {what}");
@@ -26,11 +27,11 @@ pub fn check() -> Outcome {
     }
 }
 
-/// The paths that exist only here: this checkout, the home folder, and homes in general.
+/// Returns the forbidden paths: this checkout, the user's home folder, and the usual parents of home folders.
 fn machine_paths() -> Vec<String> {
     let here = project::root().display().to_string();
     let home = std::env::var("HOME").unwrap_or_default();
-    // Put together, so that this file does not find itself.
+    // These paths are assembled at run time, so that this file passes its own check.
     let general = ["home", "Users", "root"].map(|folder| format!("/{folder}/"));
     [here, home].into_iter().filter(|path| path.len() > 4).chain(general).collect()
 }

@@ -25,7 +25,7 @@ pub fn module_of(path: &Path) -> Module {
 /// which a path may begin with.
 pub fn imports(tokens: &[Token], module: &[String], children: &[String]) -> Vec<(u32, Module)> {
     let mut reader = Reader { tokens, children, at: 0, found: Vec::new() };
-    // The inline modules around the place being read, and for each open brace whether it is one's.
+    // Track the enclosing inline modules, and for each open brace whether it began one.
     let mut here = module.to_vec();
     let mut braces = Vec::new();
     while reader.at < tokens.len() {
@@ -105,7 +105,7 @@ impl<'a> Reader<'a> {
         self.branch(base);
     }
 
-    /// Reads on after a part of a path, whose meaning so far is `path`, to all its ends.
+    /// Parses the rest of an import whose resolved prefix is `path`, including any groups.
     fn branch(&mut self, mut path: Vec<String>) {
         let line = self.tokens[self.at - 1].line;
         if self.kind(0) != Some(&Kind::Separator) {
@@ -119,7 +119,7 @@ impl<'a> Reader<'a> {
             Some("self") => {}
             Some("super") => path = parent(&path),
             Some(name) => path.push(name.to_string()),
-            // `::*` and the like: all that the path names.
+            // A glob or similar counts as an import of the path itself.
             None => return self.found.push((line, path)),
         }
         self.at += 1;
@@ -155,7 +155,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The module around `module`.
+/// Returns a module's parent. A crate's root is its own parent.
 fn parent(module: &[String]) -> Vec<String> {
     module[..module.len().saturating_sub(1).max(1)].to_vec()
 }

@@ -18,7 +18,7 @@ const LAYERS: [(&str, &str); 6] = [
 
 const PAGE: &str = "wavetank::ui";
 
-/// Reads every source and lists the imports that point upwards.
+/// Reads every source file, and reports the imports from a higher layer.
 pub fn check() -> Outcome {
     let sources = project::sources()?;
     for (parent, layers) in LAYERS {
@@ -36,7 +36,7 @@ pub fn check() -> Outcome {
     }
 }
 
-/// What breaks the rule in the file at `path`, as `file:line: sentence`.
+/// Returns a file's imports from higher layers, each as `file:line: explanation`.
 fn breaches_in(path: &Path, source: &str) -> Vec<String> {
     let module = module_of(path);
     let mut breaches: Vec<String> = imports(&tokens(source), &module, &[])
@@ -44,7 +44,7 @@ fn breaches_in(path: &Path, source: &str) -> Vec<String> {
         .filter_map(|(line, import)| Some((line, objection(&module, &import)?)))
         .map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display()))
         .collect();
-    // One line that names a layer twice is one breach.
+    // Report a line only once, even if it names a layer twice.
     breaches.dedup();
     breaches
 }
@@ -73,7 +73,7 @@ fn objection(module: &[String], path: &[String]) -> Option<String> {
 mod tests {
     use super::*;
 
-    /// What the rule says of `source` in the file `path`, without the place.
+    /// Returns the check's messages for `source` in the file `path`, without their locations.
     fn said(path: &str, source: &str) -> Vec<String> {
         breaches_in(Path::new(path), source)
             .into_iter()
@@ -90,7 +90,7 @@ mod tests {
         );
     }
 
-    /// One case a line: file in the crate `sim`, source, how many breaches.
+    /// Each case has a file of the crate `sim`, its source, and the expected number of forbidden imports.
     #[test]
     fn every_way_to_write_a_path_is_followed() {
         let cases = [
@@ -114,10 +114,10 @@ mod tests {
             ("kv/mod.rs", "macro_rules! m { () => { $crate::sim::now() } }", 1),
             ("kv/mod.rs", "use crate::*;", 1),
             ("kv/mod.rs", "use super::*;", 1),
-            // What is no path of ours.
+            // Comments, strings, visibilities and other crates' paths are not imports.
             ("kv/mod.rs", "// use crate::sim;\n/* crate::sim */ const A: &str = \"crate::sim\";", 0),
             ("kv/mod.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
-            // The root is above all; a new folder has to be given its place.
+            // The crate's root may import every layer, and a new folder must be added to the list of layers.
             ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
             ("attic/mod.rs", "use crate::raft::Node;", 1),
         ];

@@ -1,22 +1,22 @@
-//! Links between the project's documents: each leads to a file that is there, and to a place that is in it.
+//! Checks that each relative link in the Markdown files points to an existing file and anchor.
 
 use crate::project;
 use crate::run::{Outcome, command, output};
 use std::path::Path;
 
-/// Reads every Markdown file that git knows or would take, and says which links lead nowhere.
+/// Checks every Markdown file that git does not ignore, and reports its broken links.
 pub fn check() -> Outcome {
     let listed =
         output(command("git").args(["ls-files", "--cached", "--others", "--exclude-standard", "--", "*.md"]));
     let listed =
         listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the documents.")?;
     let mut dead = 0;
-    // In a lesson, brackets point at servers and rules. The parser of lessons checks those.
+    // Skip lessons: their links refer to servers and rules, and the lesson parser checks those.
     let is_lesson = |file: &str| {
         file.starts_with("static/lessons/") || file.starts_with("tests/released/") && file.contains("/data/")
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
-        // One that has just been removed has no links.
+        // Skip a file that was just deleted.
         let Ok(text) = project::read(file) else { continue };
         for (line, link) in links_in(&text).filter(|(_, link)| !leads_somewhere(file, link)) {
             eprintln!("{file}:{line}: {link} leads nowhere.");
@@ -31,7 +31,7 @@ pub fn check() -> Outcome {
     }
 }
 
-/// The relative links of a document, each with its line. What stands in code is no link.
+/// Returns a document's relative links with their line numbers, ignoring code.
 fn links_in(text: &str) -> impl Iterator<Item = (usize, String)> {
     let mut in_code = false;
     let prose = (1..).zip(text.lines()).filter(move |(_, line)| {

@@ -1,7 +1,6 @@
-//! The chores of the repository: `cargo xtask <command>`.
+//! The repository's build, check and test commands: `cargo xtask <command>`.
 //!
-//! Every command first sets up what it needs and is missing, and says so; with nothing to do it
-//! goes straight to work. Errors are one sentence that says what to do.
+//! Every command first installs the tools that it lacks. An error is one sentence that says what to do.
 
 mod bench;
 mod browser;

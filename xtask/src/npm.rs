@@ -9,11 +9,11 @@ use crate::{trunk, versions};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Where the JavaScript of the package is.
+/// The folder with the npm package's JavaScript sources.
 const SOURCE: &str = "crates/js/npm";
-/// The files there.
+/// The files in `SOURCE` whose placeholders are filled in from Cargo.toml.
 const WRITTEN: [&str; 5] = ["simulation.js", "simulation.d.ts", "node.js", "browser.js", "package.json"];
-/// What is copied as it is, and its name in the package.
+/// The files and folders that are copied unchanged, each with its name in the package.
 const TAKEN: [(&str, &str); 5] = [
     ("crates/js/npm/program", "program"),
     ("docs", "docs"),
@@ -46,7 +46,7 @@ pub fn build(page: &Path) -> Outcome<PathBuf> {
     setup::wasm_target()?;
     let folder = folder();
     step("building the package for JavaScript into target/npm", "2 minutes", || {
-        // What an earlier build has left there would be published with it.
+        // Remove the files of earlier builds, which would otherwise be published too.
         let _ = fs::remove_dir_all(&folder);
         module(&folder)?;
         run(command("node").args(["tools/licences.mjs", "package"]).arg(folder.join("LICENSES.txt")))?;
@@ -62,10 +62,10 @@ pub fn build(page: &Path) -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-/// The WebAssembly and what binds it to JavaScript: core.js, core_bg.wasm.
+/// Builds the WebAssembly module and its JavaScript bindings: core_bg.wasm and core.js.
 fn module(folder: &Path) -> Outcome {
-    // A library of this kind is built for this package alone: Cargo.toml names no such kind, since with it
-    // every other build would make one too.
+    // The crate type is given here and not in Cargo.toml, where it would make every other build produce a
+    // cdylib too.
     let mut build = cargo();
     build.args(["rustc", "--quiet", "--lib", "--crate-type", "cdylib", "--features", "npm"]);
     build.args(setup::FOR_WASM);
@@ -75,11 +75,11 @@ fn module(folder: &Path) -> Outcome {
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
     let wasm = folder.join("core_bg.wasm");
-    // Higher levels take much longer, for about the same size and speed.
+    // Higher optimisation levels take much longer, for about the same size and speed.
     run(command(Tool::WasmOpt.provide()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
 }
 
-/// A document of docs/ with its links as they are from the package's root.
+/// Rewrites the links of a page in docs/, so that they work from the package's root.
 fn from_the_root(text: &str) -> String {
     let mut parts = text.split("](");
     let first = parts.next().unwrap_or_default().to_string();
@@ -92,7 +92,7 @@ fn from_the_root(text: &str) -> String {
     })
 }
 
-/// A text with what Cargo.toml says in the place of VERSION, DESCRIPTION and LICENSE.
+/// Replaces the placeholders VERSION, DESCRIPTION and LICENSE with the values in Cargo.toml.
 fn filled(text: &str, manifest: &str) -> Outcome<String> {
     ["version", "description", "license"].iter().try_fold(text.to_string(), |text, name| {
         let value = versions::value(manifest, name).ok_or(format!("Cargo.toml has no {name}."))?;

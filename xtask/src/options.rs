@@ -1,9 +1,9 @@
-//! The command line: a handful of flags, so no library.
+//! Parses xtask's few command-line options, without a library that would slow its first build.
 
 use crate::run::Outcome;
 use std::collections::BTreeMap;
 
-/// What was given after the command.
+/// The arguments that follow the name of an xtask command.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Options {
     flags: Vec<String>,
@@ -12,8 +12,8 @@ pub struct Options {
 }
 
 impl Options {
-    /// Reads `arguments`; `flags` stand alone, `values` take one word, as `--port 80` or `--port=80`. What is both may
-    /// stand alone.
+    /// Parses `arguments`. Options in `flags` take no value, and those in `values` take one, as `--port 80`
+    /// or `--port=80`. For an option in both lists, the value is optional.
     pub fn parse(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
         let options = Options::parse_with_word(arguments, flags, values)?;
         match options.word() {
@@ -22,7 +22,7 @@ impl Options {
         }
     }
 
-    /// The same for a command that also takes one word that is no option.
+    /// Like [`Options::parse`], but also accepts one positional argument.
     pub fn parse_with_word(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
         let mut options = Options::default();
         let mut words = arguments.iter();
@@ -49,7 +49,7 @@ impl Options {
         Ok(options)
     }
 
-    /// Whether a flag was given, or an option that may stand alone.
+    /// Whether an option was given, with or without a value.
     pub fn has(&self, flag: &str) -> bool {
         self.flags.iter().any(|given| given == flag) || self.values.contains_key(flag)
     }
@@ -59,7 +59,7 @@ impl Options {
         self.values.get(name).map(String::as_str)
     }
 
-    /// The word that is no option, if one was given.
+    /// The positional argument, if one was given.
     pub fn word(&self) -> Option<&str> {
         self.word.as_deref()
     }

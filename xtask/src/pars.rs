@@ -1,7 +1,8 @@
-//! `cargo xtask pars`: the fewest gestures of each challenge and experiment, found by the search. Those of challenges are written into their
-//! lessons, in every language, those of the laboratory into a file of their own (`tests/it/learn/pars.rs`).
+//! `cargo xtask pars`: searches for the fewest moves that solve each challenge and experiment. A challenge's
+//! number is written into its lesson, in every language. The tests in `tests/it/learn` write the experiments'
+//! numbers into a separate file.
 //!
-//! The line `par:` of a lesson is the only place where a par stands: the index, the page and the tests read it there.
+//! A lesson's line `par:` is the only place for its number: the index, the page and the tests read it there.
 
 use crate::project;
 use crate::run::{Outcome, cargo, command, line, output, run};
@@ -12,9 +13,9 @@ const LESSONS: &str = "static/lessons";
 const SEARCHED: &str = "en";
 const PAR: &str = "par: ";
 
-/// Searches for every par. A lesson that says something else is corrected.
+/// Searches for the fewest moves of every challenge, and corrects the lessons that state another number.
 pub fn pars() -> Outcome {
-    // A test brings the program along, and is needed itself below.
+    // Building this test, which is run below, also builds the command line.
     let test = ["test", "--quiet", "--features", "cli", "--test", "it", "learn::pars::"];
     run(cargo().args(test).arg("--no-run"))?;
     let program = project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX));
@@ -46,7 +47,7 @@ pub fn pars() -> Outcome {
     run(cargo().args(test).env("WAVETANK_GOLDEN", "write"))
 }
 
-/// The par that a lesson, or a search, names.
+/// Returns the value of the line `par:`, the fewest moves, in a lesson or in a search's output.
 fn par_of(text: &str) -> Option<String> {
     text.lines().find_map(|line| Some(line.strip_prefix(PAR)?.trim().to_owned()))
 }

@@ -1,11 +1,11 @@
-//! Where things are, and small facts read out of the project's own files.
+//! The repository's paths, and helpers that read, write and list its files.
 
 use crate::run::Outcome;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The root of the repository, wherever the command was given. Cargo says at each run where our
-/// manifest lies; what it said when we were built may be of another checkout with the same target.
+/// Returns the repository's root. Cargo's variable at run time is preferred, since this program may have been
+/// built in another checkout that shares the target folder.
 pub fn root() -> PathBuf {
     let manifest = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
     let xtask = PathBuf::from(manifest);
@@ -20,19 +20,19 @@ pub fn target() -> PathBuf {
     }
 }
 
-/// Tools that the project installs for itself; never anything outside the repository.
+/// Returns the folder, inside the repository, into which xtask installs tools.
 pub fn tools() -> PathBuf {
     root().join("target").join("tools")
 }
 
-/// The text of a file of the project.
+/// Reads a text file, given by its path from the repository's root.
 pub fn read(path: impl AsRef<Path>) -> Outcome<String> {
     let path = path.as_ref();
     fs::read_to_string(root().join(path))
         .map_err(|error| format!("{} cannot be read: {error}.", path.display()))
 }
 
-/// Writes a file, with its folder.
+/// Writes a file, and creates its folder if needed.
 pub fn write(path: &Path, text: &str) -> Outcome {
     let folder = path.parent().unwrap_or(Path::new("."));
     fs::create_dir_all(folder)
@@ -89,7 +89,7 @@ pub fn files_in(folder: &Path, ending: &str) -> Vec<PathBuf> {
     found
 }
 
-/// What lies in a folder; nothing if there is no such folder.
+/// Lists a folder's entries. Empty if the folder does not exist.
 pub fn entries(folder: &Path) -> Vec<PathBuf> {
     fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect()
 }

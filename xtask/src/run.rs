@@ -1,4 +1,4 @@
-//! Running other programs, and saying what is being done.
+//! Runs other programs, and prints the progress of long steps.
 
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Write};
@@ -6,25 +6,26 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// Success, or one sentence that says what is wrong and what to do; an empty one if all is said.
+/// A task's result. The error says what is wrong and what to do, or is empty if that was already printed.
 pub type Outcome<T = ()> = Result<T, String>;
 
 /// One of several parts of a command: its name, and how it is run.
 pub type Part = (&'static str, fn() -> Outcome);
 
-/// A program to run in the project's root, without an input.
+/// Creates a command that runs in the repository's root, without standard input.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(crate::project::root()).stdin(Stdio::null());
     command
 }
 
-/// The `cargo` that runs us.
+/// Creates a command for the same `cargo` that started xtask.
 pub fn cargo() -> Command {
     command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
-/// npm, whose program has another name on Windows. An npm that installs us from git hands down its own settings, which are not for this.
+/// Creates an npm command. It drops the settings that an outer npm passes down when it installs this project
+/// from git.
 pub fn npm() -> Command {
     let mut npm = command(if cfg!(windows) { "npm.cmd" } else { "npm" });
     for setting in ["global", "location", "prefix", "local_prefix", "omit"] {
@@ -66,20 +67,20 @@ pub fn exec(command: &mut Command) -> Outcome {
     run(command)
 }
 
-/// What a command prints, if it can be run and succeeds.
+/// Returns a command's standard output. `None` if it can't be run or fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_string();
     output.status.success().then_some(text)
 }
 
-/// Runs a command, shows what it prints and hands each line to `see`; whether it succeeded.
+/// Runs a command, prints its output, and passes each line to `see`. Returns whether it succeeded.
 pub fn watch(command: &mut Command, mut see: impl FnMut(&str)) -> Outcome<bool> {
     let name = line(command);
     let cannot = |error| format!("`{name}` cannot be run: {error}.");
     let (pipe, writer) = std::io::pipe().map_err(cannot)?;
     let child = command.stdout(writer.try_clone().map_err(cannot)?).stderr(writer).spawn();
-    // The pipe ends only when the command has dropped its copies too.
+    // Drop the `Command`'s handles to the pipe, or reading would never reach its end.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = child.map_err(cannot)?;
     let mut reader = BufReader::new(pipe);
@@ -91,12 +92,12 @@ pub fn watch(command: &mut Command, mut see: impl FnMut(&str)) -> Outcome<bool> 
         see(text.trim_end());
         bytes.clear();
     }
-    // Whoever reads our output may be gone; the tests still count.
+    // Ignore a closed standard output: the tests' result still counts.
     let _ = std::io::stdout().flush();
     child.wait().map(|status| status.success()).map_err(cannot)
 }
 
-/// Does one step of the setting-up: says what and about how long, then how long it took.
+/// Runs a setup step. Prints its description and expected duration before, and its actual duration after.
 pub fn step<T>(what: &str, about: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
     println!("xtask: {what} (about {about}) …");
     let start = Instant::now();
@@ -105,7 +106,7 @@ pub fn step<T>(what: &str, about: &str, work: impl FnOnce() -> Outcome<T>) -> Ou
     Ok(result)
 }
 
-/// A duration for people.
+/// Formats a duration for progress messages.
 pub fn lasted(duration: Duration) -> String {
     let seconds = duration.as_secs();
     if seconds < 60 {

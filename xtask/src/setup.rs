@@ -1,7 +1,7 @@
-//! Setting up the tools that are missing. System packages are left to `browser`, and Trunk's tools to `tools`.
+//! Installs missing development tools. System packages are left to `browser`, and Trunk's tools to `tools`.
 //!
-//! A tool that is there in the right version is used; else it goes to target/tools/, in a folder
-//! named after its version. Nothing outside is upgraded or replaced.
+//! An installed tool of the right version is used as it is. Otherwise it is installed below target/tools/, in
+//! a folder named after its version. Nothing outside is upgraded or replaced.
 
 use crate::project;
 use crate::run::{Outcome, cargo, command, npm, output, run, step};
@@ -11,13 +11,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The target of the page.
+/// The compilation target of the page.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
-/// What every build for the browser gets: the target, and not the command line, which is a default feature.
+/// Cargo's arguments for every WebAssembly build. They turn off the command line, which is a default feature.
 pub const FOR_WASM: [&str; 3] = ["--target", WASM, "--no-default-features"];
 
-/// Lighthouse, the newest that runs on Node 20.
+/// The newest version of Lighthouse that runs on Node 20.
 const LIGHTHOUSE: &str = "12.8.2";
 
 /// Makes other `cargo xtask` commands wait, until the result is dropped, before they install the same thing.
@@ -38,7 +38,7 @@ fn remap_paths() -> Outcome {
 
     let file = project::root().join("target/remap-paths.toml");
     let config = format_remap_config(&folders);
-    // Another build may be reading it.
+    // Leave an up-to-date file alone, since another build may be reading it.
     if project::read(&file).as_ref() == Ok(&config) {
         return Ok(());
     }
@@ -68,7 +68,7 @@ pub fn wasm_target() -> Outcome {
     })
 }
 
-/// rustfmt and clippy, by rustup.
+/// Installs rustfmt and clippy with rustup, if they are missing.
 pub fn components() -> Outcome {
     for (tool, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if output(cargo().args([tool, "--version"])).is_none() {
@@ -92,7 +92,7 @@ pub fn from_npm(folder: &Path, package: &str, version: &str) -> Outcome {
     })
 }
 
-/// Lighthouse, from npm, as a script for Node. Only measurements need it.
+/// Installs Lighthouse from npm, and returns the path of its script. Only benchmarks need it.
 pub fn lighthouse() -> Outcome<PathBuf> {
     let folder = project::tools().join(format!("lighthouse-{LIGHTHOUSE}"));
     let script = folder.join("node_modules/lighthouse/cli/index.js");
@@ -102,7 +102,7 @@ pub fn lighthouse() -> Outcome<PathBuf> {
     Ok(script)
 }
 
-/// Node, which only its owner may install.
+/// Checks that a recent enough Node is installed. xtask never installs it.
 pub fn node() -> Outcome {
     let version = output(command("node").arg("--version")).unwrap_or_default();
     let major = version.trim_start_matches('v').split('.').next().and_then(|number| number.parse().ok());
@@ -113,7 +113,7 @@ pub fn node() -> Outcome {
     }
 }
 
-/// Python, which the tests of `wavetank test` and the checks of its kit need.
+/// Makes sure that Python is available, for the tests of `wavetank test` and the Python linters.
 pub fn python() -> Outcome {
     let is_there = || {
         output(command("python3").args(["-c", "import sys, ensurepip; assert sys.version_info >= (3, 9)"]))
@@ -129,7 +129,7 @@ pub fn python() -> Outcome {
     }
 }
 
-/// A program from PyPI, in an environment of its own below target/tools/.
+/// Installs a program from PyPI into its own environment below target/tools/, and returns its path.
 pub fn from_pypi(name: &str, version: &str) -> Outcome<PathBuf> {
     let folder = project::tools().join(format!("{name}-{version}"));
     let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
@@ -149,7 +149,7 @@ pub fn node_modules(name: &str) -> Outcome {
     let _lock = lock("npm")?;
     let folder = project::root().join(name);
     let lock = project::read(folder.join("package-lock.json"))?;
-    // What was installed is noted beside it, so that a second run has nothing to do.
+    // A copy of the installed lock file lets later runs skip the installation.
     let note = folder.join("node_modules").join(".installed-lock.json");
     if fs::read_to_string(&note).is_ok_and(|installed| installed == lock) {
         return Ok(());
@@ -164,7 +164,7 @@ pub fn node_modules(name: &str) -> Outcome {
     })
 }
 
-/// The version that a tool tells: the first word of `name --version` that starts with a digit.
+/// Returns a tool's version: the first word of its `--version` output that starts with a digit.
 pub fn tool_version(program: &Path) -> Option<String> {
     let program = on_path(program)?;
     version_in(&output(command(program).arg("--version"))?)
@@ -184,7 +184,7 @@ pub fn on_path(program: &Path) -> Option<PathBuf> {
         .find_map(|folder| with_endings(&folder.join(program)).find(|path| path.is_file()))
 }
 
-/// The Go kit, which is a module of its own.
+/// The Go module that runs solutions of MIT's lab in simulated time.
 pub const GO_KIT: &str = "crates/guest/kits/go";
 
 /// The folder with `go` and `gofmt`: those on the PATH, or else conda-forge's.
@@ -236,7 +236,8 @@ pub fn from_conda(folder: &Path, packages: &[&str]) -> Outcome {
     })
 }
 
-/// The files that a program may be. On Windows, npm puts a shell script beside the `.cmd`, which can't be run.
+/// Returns the possible file names of a program. On Windows, `.cmd` precedes the bare name, which npm uses
+/// for a shell script that can't be run there.
 fn with_endings(program: &Path) -> impl Iterator<Item = PathBuf> {
     let endings: &[&str] = if cfg!(windows) { &[".exe", ".cmd", ""] } else { &[""] };
     endings.iter().map(move |ending| {

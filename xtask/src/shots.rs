@@ -1,4 +1,4 @@
-//! `cargo xtask shots`: screenshots of telling moments, to look at.
+//! `cargo xtask shots`: takes screenshots of the page for visual review.
 
 use crate::run::{Outcome, command, run};
 use crate::setup;

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: the tests in phases, each with its time, and one sum at the end.
+//! `cargo xtask test`: runs the tests in phases, and prints each phase's duration and the overall counts.
 //!
 //! Without a flag it runs the quick tier. `CONTRIBUTING.md` says what the other tiers add.
 
@@ -18,7 +18,7 @@ use std::sync::OnceLock;
 use std::time::Instant;
 use tally::Tally;
 
-/// How much is tested.
+/// How thorough a test run is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Tier {
     Quick,
@@ -40,7 +40,7 @@ struct Selection<'a> {
 }
 
 impl Selection<'_> {
-    /// Tells the tests their tier.
+    /// Sets the environment variable that makes tests run their long variants.
     fn announce<'a>(&self, tests: &'a mut Command) -> &'a mut Command {
         tests.envs((self.tier == Tier::Long).then_some(("WAVETANK_LONG", "1")))
     }
@@ -56,7 +56,7 @@ impl Selection<'_> {
     }
 }
 
-/// The folder that a variable names, which is tested instead of a new build.
+/// Returns the prebuilt folder that an environment variable names, which is tested instead of a new build.
 fn find_prebuilt(variable: &str) -> Option<Outcome<PathBuf>> {
     let folder = project::root().join(std::env::var_os(variable)?);
     if !folder.is_dir() {
@@ -66,7 +66,7 @@ fn find_prebuilt(variable: &str) -> Option<Outcome<PathBuf>> {
     Some(Ok(folder))
 }
 
-/// A name, the first tier that has it, and how it is run.
+/// A phase of testing: its name, the first tier that includes it, and the function that runs it.
 type Phase = (&'static str, Tier, fn(Selection) -> Outcome<Tally>);
 
 const PHASES: [Phase; 8] = [
@@ -94,7 +94,7 @@ pub fn test(arguments: &[String]) -> Outcome {
         return Err("no test was run: check the filter.".into());
     }
     println!("\n{total}");
-    // The sum is the last line, so nothing more is said.
+    // The error is empty, so that the counts remain the last line of output.
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
 }
 
@@ -125,13 +125,13 @@ fn shard(text: &str) -> Outcome<(usize, usize)> {
     }
 }
 
-/// The phases in a list with commas, or else all of the tier.
+/// Returns the phases in the comma-separated list `only`, or else all phases of the tier.
 fn phases(tier: Tier, only: Option<&str>) -> Outcome<Vec<Phase>> {
     let Some(only) = only else {
         return Ok(PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect());
     };
     let find = |name: &str| {
-        // Release 0.3 had this name for a build in a fresh checkout.
+        // Release 0.3 called the phase `trunk` by the name `rebuild`.
         let name = if name == "rebuild" { "trunk" } else { name };
         let found = PHASES.into_iter().find(|phase| phase.0 == name);
         found.ok_or_else(|| {

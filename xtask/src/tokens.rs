@@ -1,28 +1,28 @@
-//! Rust source as a flat list of tokens, for reading paths and the names of messages.
+//! Turns Rust source into a flat list of tokens, for the checks of imports and messages.
 
 use proc_macro2::{Delimiter, Spacing, Span, TokenStream, TokenTree};
 
-/// A token and the line on which it stands, counted from 1.
+/// A token with its line number, counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Token {
     pub line: u32,
     pub kind: Kind,
 }
 
-/// What reading paths needs to tell apart.
+/// The kinds of tokens that the checks need to distinguish.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A name or keyword; `r#name` is `name`.
     Name(String),
-    /// `::`
+    /// The path separator `::`.
     Separator,
-    /// What stands in a plain string, escapes as they are written.
+    /// The content of a plain string literal, with its escapes unprocessed.
     Text(String),
-    /// Any other character that is not white space; of any other literal, nothing but one `"`.
+    /// A punctuation character or bracket. Any other literal is represented by `"`.
     Mark(char),
 }
 
-/// The tokens of `source`. It has none if it is not Rust, which the compiler reports.
+/// Tokenises `source`. Invalid Rust gives no tokens, and is left for the compiler to report.
 pub fn tokens(source: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     flatten(source.parse().unwrap_or_default(), &mut tokens);
@@ -68,7 +68,7 @@ fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
 mod tests {
     use super::*;
 
-    /// The tokens as words, for comparing.
+    /// Returns the tokens as one string, for comparison.
     fn words(source: &str) -> String {
         let word = |token: Token| match token.kind {
             Kind::Name(name) => name,

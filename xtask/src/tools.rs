@@ -8,7 +8,7 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-/// Version 0.22 needs a newer Rust than ours.
+/// Trunk 0.22 needs a newer Rust than ours.
 const TRUNK_VERSION: &str = "0.21.14";
 
 /// Where installers put programs: cargo and conda, conda on Windows, and npm.
@@ -74,7 +74,7 @@ fn find(name: &str, version: &str, folder: &Path) -> Option<PathBuf> {
     programs.find(|program| tool_version(program).as_deref() == Some(version))
 }
 
-/// An installer, with its name for the package.
+/// A way to install a tool, with the package's name in that registry.
 enum ToolSource {
     Conda(&'static str),
     Binstall(&'static str),
@@ -86,8 +86,8 @@ use ToolSource::{Binstall, Cargo, Conda, Npm};
 
 const TRUNK_SOURCE: ToolSource = Cargo { package: "trunk", about: "4 minutes", flags: &["--locked"] };
 
-/// Not `--locked`, because its lock file names crates that some registries have dropped. It runs after every edit, so the crates
-/// that read the module are optimised.
+/// Builds wasm-bindgen from source. It is not `--locked`, because its lock file names crates that some
+/// registries have dropped. It runs after every edit, so the crates that parse WebAssembly are optimised.
 const BINDGEN_SOURCE: ToolSource = Cargo {
     package: "wasm-bindgen-cli",
     about: "2 minutes",

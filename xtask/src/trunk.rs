@@ -62,7 +62,7 @@ pub fn build_development() -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-/// A command of Trunk, which finds its tools on the PATH and so downloads none.
+/// Creates a Trunk command with its tools on the PATH, so that Trunk downloads none.
 fn prepare(verb: &str, is_release: bool) -> Outcome<Command> {
     setup::node()?;
     let mut needed = vec![Tool::WasmBindgen];
@@ -73,14 +73,14 @@ fn prepare(verb: &str, is_release: bool) -> Outcome<Command> {
     let mut trunk = command(Tool::Trunk.provide()?);
     trunk.args([verb, "--skip-version-check"]).args(is_release.then_some("--release"));
     trunk.env("PATH", tools::extend_path(&needed)?);
-    // Trunk accepts only `true` and `false` here, and the usual value is 1.
+    // Trunk accepts only `true` and `false` for `NO_COLOR`, whose usual value is 1.
     if std::env::var_os("NO_COLOR").is_some() {
         trunk.env("NO_COLOR", "true");
     }
     Ok(trunk)
 }
 
-/// Trunk would notice a taken port only after minutes of building.
+/// Checks that the port is free, which Trunk would notice only after minutes of building.
 fn check_port(text: &str) -> Outcome {
     let port = text.parse().ok().filter(|port: &u16| *port > 0);
     let port = port.ok_or_else(|| format!("`{text}` is no port: give a number from 1 to 65535."))?;

@@ -1,16 +1,16 @@
-//! Versions that must agree: wasm-bindgen in Cargo.toml, Cargo.lock and Trunk.toml.
+//! Checks that Cargo.toml, Cargo.lock and Trunk.toml name the same version of wasm-bindgen.
 //!
-//! The crate and its command line speak a private format to each other, so they must be of the
-//! very same version; Trunk would otherwise fetch another one, or fail with a riddle.
+//! The crate and its command-line tool share a private format, so their versions must match exactly.
+//! Otherwise Trunk would download another one, or fail with an obscure error.
 
 use crate::{project, run::Outcome};
 
-/// The versions that the project's files name.
+/// The pinned versions of the WebAssembly tools.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Versions {
-    /// wasm-bindgen, the crate and the command line alike.
+    /// The version of both the wasm-bindgen crate and its command-line tool.
     pub wasm_bindgen: String,
-    /// Binaryen's `wasm-opt`, as a bare number.
+    /// The version of Binaryen's `wasm-opt`, as a bare number.
     pub wasm_opt: String,
 }
 
@@ -58,7 +58,7 @@ pub fn value<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     line.split('"').nth(1)
 }
 
-/// What stands before the first `=` of a line.
+/// Returns the text before a line's first `=`.
 fn key(line: &str) -> Option<&str> {
     Some(line.split_once('=')?.0.trim())
 }

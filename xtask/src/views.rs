@@ -1,4 +1,5 @@
-//! Pictures and panels are drawn from views: only the files called `source.rs` look at the run, and they draw nothing.
+//! Checks that the page's drawing code is separate from the simulation: only files called `source.rs` read
+//! the run, and they draw nothing.
 
 use crate::project;
 use crate::run::Outcome;
@@ -7,10 +8,10 @@ use crate::tokens::{Kind, Token, tokens};
 /// The types that hold a run.
 const HOLDERS: [&str; 3] = ["Run", "Timeline", "World"];
 
-/// The folders that draw.
+/// The folders that contain drawing code.
 const FOLDERS: [&str; 3] = ["src/ui/picture", "src/ui/panels", "src/ui/screens"];
 
-/// Reads every file of the pictures and panels, and says where one looks at the run, or where a source draws.
+/// Reports drawing code that accesses the run, and `source.rs` files that draw.
 pub fn check() -> Outcome {
     let files = FOLDERS.into_iter().map(project::rust_files).collect::<Outcome<Vec<_>>>()?;
     let mut count = 0;
@@ -31,7 +32,7 @@ pub fn check() -> Outcome {
     }
 }
 
-/// The lines on which something begins that `is_it` recognises.
+/// Returns the lines on which a token sequence begins that `is_it` matches.
 fn lines(source: &str, is_it: fn(&[Token]) -> bool) -> Vec<u32> {
     let all = tokens(source);
     let mut lines: Vec<u32> = (0..all.len()).filter(|at| is_it(&all[*at..])).map(|at| all[at].line).collect();
@@ -39,7 +40,8 @@ fn lines(source: &str, is_it: fn(&[Token]) -> bool) -> Vec<u32> {
     lines
 }
 
-/// Whether these tokens begin with a look at the run. A closure gets the run without naming its type, so the ways to it count too.
+/// Whether these tokens begin with an access to the run. A closure can get the run without naming its type,
+/// so accessor calls count too.
 fn is_look(from: &[Token]) -> bool {
     let start = start(from);
     HOLDERS.contains(&start[0])
@@ -51,7 +53,7 @@ fn is_drawing(from: &[Token]) -> bool {
     matches!(start(from), ["yew", ..] | ["html", "!", _])
 }
 
-/// The first three tokens, as far as the rules tell them apart.
+/// Returns the first three tokens as strings, simplified to what this check distinguishes.
 fn start(from: &[Token]) -> [&str; 3] {
     [0, 1, 2].map(|at| match from.get(at).map(|token| &token.kind) {
         Some(Kind::Name(name)) => name.as_str(),

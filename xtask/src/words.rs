@@ -1,6 +1,6 @@
-//! The code says what the catalogue can write: every message that `say!` names is there, with just the arguments that it
-//! uses, and the catalogue has no message that nobody says. Every other language has the same messages as English, with the
-//! same arguments.
+//! Checks the code against the message catalogues. Every `say!` must name an existing message with exactly
+//! its arguments, and every message must be used. Each translation must have the same messages and arguments
+//! as English.
 
 use crate::catalogue::{self, ENGLISH};
 use crate::project;
@@ -8,9 +8,9 @@ use crate::run::Outcome;
 use crate::tokens::{Kind, Token, tokens};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where the catalogues are, a folder for each language; English is what the others are held against.
+/// The folder of the catalogues, with a subfolder for each language.
 const FOLDER: &str = "static/words";
-/// Where the lists are of the files that a program brings along, one for each language.
+/// The folder whose Rust files list each language's built-in catalogue files.
 const BUILT_IN: &str = "crates/base/src/i18n";
 
 /// The arguments of messages, by the messages' names.
@@ -55,8 +55,8 @@ pub fn check() -> Outcome {
     }
 }
 
-/// `cargo xtask words LANGUAGE`: what a language lacks, as English has it, ready to be translated into a file of its folder; and
-/// where else it differs.
+/// `cargo xtask words LANGUAGE`: prints the English text of each message that a language lacks, and reports
+/// its other differences from English.
 pub fn missing(code: &str) -> Outcome {
     let (english, other) = (catalogue::language(ENGLISH)?, catalogue::language(code)?.concat());
     let known = messages(&other);
@@ -88,7 +88,8 @@ pub fn unsaid(file: &str) -> Outcome {
     Ok(())
 }
 
-/// The messages that a record lacks. The test program `locale` does not count, because it writes every message directly.
+/// Returns the messages that a coverage record lacks. The test program `locale` does not count, because it
+/// formats every message directly.
 fn not_in<'a>(record: &str, all: &'a Messages) -> Vec<&'a str> {
     let lines = record.lines().filter_map(|line| line.split_once(' '));
     let said: BTreeSet<&str> =
@@ -96,8 +97,8 @@ fn not_in<'a>(record: &str, all: &'a Messages) -> Vec<&'a str> {
     all.keys().map(String::as_str).filter(|name| !said.contains(name)).collect()
 }
 
-/// Where a language differs from English: messages that it lacks or that English does not have, arguments that English does not
-/// have or that are not shown. By what English only chooses among variants, another language need not.
+/// Lists a translation's missing and extra messages and arguments. It may omit an argument that English uses
+/// only to select a variant.
 fn untranslated(english: &str, other: &str) -> Vec<String> {
     let (wanted, found) = (messages(english), messages(other));
     let (shown, found_shown) = (shown(english), shown(other));
@@ -122,7 +123,7 @@ fn name_of(message: &str) -> &str {
     message.split('=').next().unwrap_or_default().trim()
 }
 
-/// All messages of a language. Those that stand twice are faults.
+/// Reads all messages of a language, and adds an error to `faults` for each duplicate.
 fn language(name: &str, faults: &mut Vec<String>) -> Outcome<Messages> {
     let mut all = Messages::new();
     for path in project::files_in(&project::root().join(FOLDER).join(name), ".ftl") {
@@ -135,7 +136,7 @@ fn language(name: &str, faults: &mut Vec<String>) -> Outcome<Messages> {
     Ok(all)
 }
 
-/// Where the code says what the catalogue does not have, or the catalogue has what the code does not say.
+/// Lists the messages and arguments that only the code has, or only the catalogue.
 fn differences(said: &[(String, Call)], catalogue: &Messages) -> Vec<String> {
     let mut faults = Vec::new();
     let mut used: BTreeSet<&str> = BTreeSet::new();
@@ -158,7 +159,7 @@ fn differences(said: &[(String, Call)], catalogue: &Messages) -> Vec<String> {
     faults
 }
 
-/// One `say!`.
+/// One use of the `say!` macro: the message and the arguments that it names.
 #[derive(Debug, PartialEq, Eq)]
 struct Call {
     line: u32,
@@ -194,17 +195,18 @@ fn calls(tokens: &[Token]) -> Vec<Call> {
     found
 }
 
-/// The messages of a file in Fluent's syntax, each with its arguments: those of messages that it refers to as well.
+/// Returns the arguments of each message in a Fluent file, including those of the messages that it refers to.
 fn messages(file: &str) -> Messages {
     arguments(file, |_| true)
 }
 
-/// The same with only those arguments that stand in the text. What follows an argument that chooses among variants is an arrow.
+/// Like [`messages`], but without the arguments that only select a variant (`$name ->`).
 fn shown(file: &str) -> Messages {
     arguments(file, |rest| !rest.trim_start().starts_with("->"))
 }
 
-/// The messages of a file with their arguments, of which those count whose placeable goes on as wanted.
+/// Returns the arguments of each message. `counts` gets the text after an argument's name, and decides
+/// whether to include it.
 fn arguments(file: &str, counts: fn(&str) -> bool) -> Messages {
     let bodies: Vec<(String, String)> = catalogue::messages(file)
         .iter()
@@ -215,7 +217,7 @@ fn arguments(file: &str, counts: fn(&str) -> bool) -> Messages {
         bodies.iter().map(|(name, body)| (name.clone(), names_in(body, Some('$'), counts))).collect();
     let mut all = direct.clone();
     for (name, body) in &bodies {
-        // What a message refers to is written with its arguments.
+        // A referenced message gets its arguments from the message that refers to it.
         let others = names_in(body, None, |_| true).into_iter().filter_map(|other| direct.get(&other));
         let others: BTreeSet<String> = others.flatten().cloned().collect();
         all.entry(name.clone()).or_default().extend(others);
@@ -223,7 +225,8 @@ fn arguments(file: &str, counts: fn(&str) -> bool) -> Messages {
     all
 }
 
-/// The names that stand first between braces in a pattern: behind a `$` those of arguments, else those of messages.
+/// Returns the names that follow an opening brace: arguments if `sign` is `$`, or else references to messages
+/// and terms.
 fn names_in(pattern: &str, sign: Option<char>, counts: fn(&str) -> bool) -> BTreeSet<String> {
     let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '_' | '-');
     let inside = pattern.split('{').skip(1).map(str::trim_start);

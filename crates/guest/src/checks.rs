@@ -1,11 +1,11 @@
-//! The stages of the course, and all that a guest can be told it got wrong.
+//! The stages of the course, and the table of all checks that a server under test can fail.
 
 use crate::i18n::Said;
 use crate::raft::Rule;
 use crate::words::say;
 use serde::Serialize;
 
-/// A stage judges only the rules that it or an earlier one introduces.
+/// A stage of the course. Its tests check only the rules that it or an earlier stage introduces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[allow(missing_docs)]
 pub enum Stage {
@@ -23,7 +23,7 @@ impl Stage {
     pub const ALL: [Stage; 7] =
         [Stage::Vote, Stage::Win, Stage::Lead, Stage::Follow, Stage::Commit, Stage::Survive, Stage::Storm];
 
-    /// What the learner writes for it.
+    /// Describes the code that the learner writes in this stage.
     #[must_use]
     pub fn task(self) -> &'static str {
         match self {
@@ -38,19 +38,19 @@ impl Stage {
     }
 }
 
-/// How bad a finding is.
+/// The severity of a problem that the tests found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Kind {
-    /// A step that can cost safety or progress.
+    /// A step that endangers safety or liveness.
     Error,
-    /// Something that should happen never does.
+    /// The cluster fails to make required progress, such as electing a leader.
     Stall,
     /// Harmless, but worth knowing. It fails no stage.
     Note,
 }
 
-/// What a mistake can cost: the variants of the message `verdict-cost`.
+/// The possible consequence of a mistake. Each is a variant of the message `verdict-cost`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cost {
     TwoLeaders,
@@ -99,7 +99,8 @@ impl Cost {
         say!("verdict-cost", cost = format!("{self:?}"))
     }
 
-    /// The lower, the worse: a violated property, a crash, a risk to safety, one to progress, and none.
+    /// Ranks by harm, from 0 to 4: a violated property, a crash, a risk to safety, a risk to liveness, and no
+    /// harm.
     pub fn rank(self) -> u8 {
         use Cost::*;
         match self {
@@ -117,27 +118,28 @@ impl Cost {
 
 macro_rules! checks {
     ($($check:ident $stage:ident $source:ident, $cost:ident;)+) => {
-        /// What a finding is about. Where one of our own rules is the same, it has that rule's name.
+        /// A requirement that a server under test can break. One that matches a rule of our own server has
+        /// that rule's name.
         ///
-        /// One mistake can break several checks, and then the first of them is named. So a general check stands
-        /// before its special cases.
+        /// If one mistake breaks several checks, the first is reported. So a general check comes before its
+        /// special cases.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Check { $($check,)+ }
 
         impl Check {
-            /// The first stage that judges it.
+            /// The first stage of the course that applies this check.
             #[must_use]
             pub fn stage(self) -> Stage {
                 match self { $(Check::$check => Stage::$stage,)+ }
             }
 
-            /// Where it is written.
+            /// Cites the requirement's source, such as a part of Figure 2.
             #[must_use]
             pub fn source(self) -> Said {
                 say!("verdict-source", source = match self { $(Check::$check => stringify!($source),)+ })
             }
 
-            /// What breaking it can cost.
+            /// The possible consequence of breaking this check.
             #[must_use]
             pub fn cost(self) -> Cost {
                 match self { $(Check::$check => Cost::$cost,)+ }
@@ -146,7 +148,8 @@ macro_rules! checks {
     };
 }
 
-// Each with its stage, its variant of `verdict-source`, and its cost. It also needs a variant of `verdict-rule`.
+// Each row has a check, its first stage, its variant of `verdict-source`, and its consequence. A check also
+// needs a variant of `verdict-rule`.
 checks! {
     Protocol Vote Protocol, Untested;
     Deterministic Vote Protocol, Unrepeatable;
@@ -252,24 +255,24 @@ checks! {
 }
 
 impl Check {
-    /// Its name in reports, such as `oneVotePerTerm`.
+    /// The check's name in reports, such as `oneVotePerTerm`.
     #[must_use]
     pub fn name(self) -> String {
         let name = format!("{self:?}");
         name[..1].to_lowercase() + &name[1..]
     }
 
-    /// What is allowed or required here, in one sentence for a beginner.
+    /// States the requirement in one sentence for a beginner.
     #[must_use]
     pub fn rule(self) -> Said {
         say!("verdict-rule", check = self.name())
     }
 
-    /// The rule of ours whose recording in `static/broken` best shows what this mistake can cost.
+    /// Returns the rule whose recording in `static/broken` best shows the consequence of breaking this check.
     #[must_use]
     pub fn example(self) -> Option<Rule> {
         let name = self.name();
-        // That one rule is harmless in our server, so it has no recording.
+        // Switching off `RefuseStaleVoteRequest` is harmless in our server, so it has no recording.
         let is_same = |rule: &Rule| rule.name() == name && *rule != Rule::RefuseStaleVoteRequest;
         Rule::ALL.iter().copied().find(is_same).or(match self.cost() {
             Cost::TwoLeaders => Some(Rule::OneVotePerTerm),

@@ -1,4 +1,5 @@
-//! The protocol's JSON, read into our terms and written from them.
+//! Converts between the simulator's types and the JSON lines that a server under test exchanges
+//! (`docs/protocol.md`).
 
 use crate::kv::{Command, Op};
 use crate::naming::Naming;
@@ -17,10 +18,10 @@ const EFFECTS_MAX: usize = 1000;
 const ENTRIES_MAX: u64 = 10_000;
 const TIMER_MS: std::ops::RangeInclusive<f64> = 1.0..=3_600_000.0;
 
-/// What is wrong with a line, as the end of a sentence.
+/// A decoded value, or a clause that says why the JSON is invalid.
 pub type Read<T> = Result<T, String>;
 
-/// A guest's text, short enough for a sentence.
+/// Shortens text from the server under test, so that it fits into a sentence.
 pub fn excerpt(text: &str) -> String {
     match text.char_indices().nth(120) {
         Some((end, _)) => format!("{}…", &text[..end]),
@@ -55,7 +56,8 @@ fn text<'a>(object: &'a Value, name: &str) -> Read<&'a str> {
     object[name].as_str().map_or_else(|| wrong(name, "a string", &object[name]), Ok)
 }
 
-/// A missing list is an empty one, as many JSON libraries write it.
+/// Reads a list field. Null or a missing field counts as empty, since many JSON libraries write an empty list
+/// that way.
 fn list<'a>(object: &'a Value, name: &str) -> Read<&'a [Value]> {
     match &object[name] {
         Value::Array(list) => Ok(list),
@@ -76,6 +78,7 @@ pub fn read_hello(line: &str) -> Read<Hello> {
     if answer["protocol"] != VERSION {
         return wrong("protocol", "1, the only version that this wavetank speaks", &answer["protocol"]);
     }
+
     let mut uses = Uses::default();
     for name in list(&answer, "uses")? {
         *match name.as_str() {
@@ -86,6 +89,7 @@ pub fn read_hello(line: &str) -> Read<Hello> {
             _ => return wrong("uses", "a list of preVote, stickiness, checkQuorum or ticks", name),
         } = true;
     }
+
     let election = &answer["electionTimeout"];
     Ok(Hello {
         uses,
@@ -95,7 +99,8 @@ pub fn read_hello(line: &str) -> Read<Hello> {
     })
 }
 
-/// Translates for the guests of one run.
+/// Encodes and decodes the protocol's JSON for one run, and remembers the string that represents each
+/// command.
 #[derive(Debug, Default)]
 pub struct Codec {
     servers: u8,
@@ -103,13 +108,13 @@ pub struct Codec {
     commands: HashMap<String, Arc<[u8]>>,
 }
 
-// Writing.
+// Encoding: from the simulator's types to JSON.
 impl Codec {
     pub fn new(servers: u8) -> Codec {
         Codec { servers, ..Codec::default() }
     }
 
-    /// A command as a guest sees it: readable, and different from every other.
+    /// Returns the readable, unique string that represents a command. `None` for other payloads.
     pub fn command(&mut self, payload: &Payload) -> Option<&str> {
         let Payload::Command(bytes) = payload else { return None };
         Some(self.texts.entry(Arc::clone(bytes)).or_insert_with(|| {
@@ -130,7 +135,7 @@ impl Codec {
         json!({"currentTerm": hard.term, "votedFor": hard.voted_for, "log": self.write_entries(log.iter())})
     }
 
-    /// A message of one of our servers, with the fields of Figure 2 only.
+    /// Encodes a message from a built-in server, with only the fields of Figure 2.
     pub fn write_message(&mut self, Message { from, term, body, .. }: &Message) -> Value {
         let vote_request = |kind, term, index, last_term| json!({"type": kind, "term": term, "candidateId": from, "lastLogIndex": index, "lastLogTerm": last_term});
         match body {
@@ -158,7 +163,7 @@ impl Codec {
     }
 }
 
-// Reading.
+// Decoding: from JSON to the simulator's types.
 impl Codec {
     fn server(&self, value: &Value, name: &str) -> Read<ServerId> {
         let id = match value.as_str().map(str::as_bytes) {
@@ -180,9 +185,10 @@ impl Codec {
         if entry["command"].is_null() {
             return Ok(Entry { term, payload: Payload::Noop });
         }
+
         let text = text(entry, "command")?;
         if !self.commands.contains_key(text) {
-            // Nobody asked for this command. The judge says so, and the picture shows it.
+            // No client sent this command. Accept it here, so that the mistake can be reported and drawn.
             let op = Op::Submit { text: excerpt(text) };
             let bytes =
                 Command { client: 0, serial: self.commands.len() as u32, session: false, op }.encode();
@@ -204,10 +210,12 @@ impl Codec {
         if !change.is_object() {
             return wrong("log", r#"like {"from":1,"entries":[…]}"#, change);
         }
+
         let (from, next) = (Index(number(change, "from")?), before.last_index().next());
         if !(Index(1)..=next).contains(&from) {
             return wrong("from", &format!("from 1 to {next}, so that the log has no gap"), &change["from"]);
         }
+
         log.truncate_after(from.prev());
         log.extend(&self.entries(change)?);
         match log.last_index().0 {
@@ -216,7 +224,8 @@ impl Codec {
         }
     }
 
-    /// Negative numbers are read, so that the judge can name the mistake.
+    /// Reads nextIndex or matchIndex. Negative values are accepted, so that a later check can name the
+    /// mistake.
     fn indexes(&self, state: &Value, name: &str) -> Read<BTreeMap<ServerId, i64>> {
         let expected = r#"like {"S2":4,"S3":1}, with whole numbers up to 1,000,000,000"#;
         let one = |(peer, index): (&String, &Value)| match index.as_i64() {
@@ -237,6 +246,7 @@ impl Codec {
         if !state.is_object() {
             return wrong("state", "an object", state);
         }
+
         let role = serde_json::from_value::<RoleName>(state["role"].clone())
             .or_else(|_| wrong("role", r#""follower", "candidate" or "leader""#, &state["role"]))?;
         Ok(State {
@@ -307,6 +317,7 @@ impl Codec {
         if to == sender.id {
             return Err(format!("it sends {} to itself", excerpt(kind)));
         }
+
         let request = earlier.map(|request| &request.mail).or(sender.request_of(to));
         let (term, body) =
             self.body(json, sender.term, request).map_err(|why| format!("in its {kind}, {why}"))?;
@@ -356,7 +367,7 @@ impl Codec {
     }
 }
 
-/// Who sends, in which term, and in answer to what.
+/// The facts about a server that are needed to decode the messages it sends in one step.
 pub struct Sender<'a> {
     pub id: ServerId,
     pub term: Term,
@@ -364,12 +375,12 @@ pub struct Sender<'a> {
     pub step: u64,
     pub input: &'a Input,
     pub open: &'a VecDeque<OpenRequest>,
-    /// The ids of those that the step has answered so far.
+    /// The ids of the open requests that this step has answered so far.
     pub answered: Vec<u64>,
 }
 
 impl<'a> Sender<'a> {
-    /// The input of this step, if it came from that server.
+    /// Returns this step's input, if it is a message from `peer`.
     fn request_of(&self, peer: ServerId) -> Option<&'a Mail> {
         match self.input {
             Input::Message(mail) if mail.message.from == peer => Some(mail),
@@ -382,12 +393,14 @@ impl<'a> Sender<'a> {
         request.ok_or_else(|| format!("it replies to the request with `id` {id}, which is not unanswered"))
     }
 
-    /// The earlier request that a reply without an id answers: the oldest of its kind that was treated as it says.
+    /// Guesses which earlier request a reply without an id answers: the oldest of that type, preferring one
+    /// whose outcome and term match the reply.
     fn guess_request(&self, reply: &Value, to: ServerId) -> Option<&'a OpenRequest> {
         let kind = reply["type"].as_str()?.strip_suffix("Reply")?;
         if self.request_of(to).is_some_and(|mail| mail.kind() == kind) {
             return None;
         }
+
         let accepts = reply["success"] == true || reply["voteGranted"] == true;
         let is_open = |request: &&OpenRequest| !self.answered.contains(&request.id);
         let requests = self.open.iter().filter(|it| it.mail.message.from == to && it.mail.kind() == kind);
@@ -395,13 +408,15 @@ impl<'a> Sender<'a> {
     }
 }
 
-/// Our leader reads from a reply which entries it confirms, so `matchIndex` can only make them fewer.
+/// Decodes an AppendEntriesReply. It confirms the entries of its request, or fewer if it has a lower
+/// `matchIndex`.
 fn append_reply(json: &Value, asked: Term, prev: Index, count: u64) -> Read<Body> {
     let outcome = match flag(json, "success")? {
         true => AppendOutcome::Success,
         false if Term(number(json, "term")?) > asked => AppendOutcome::Stale,
         false => AppendOutcome::Mismatch { hint: None },
     };
+
     let is_claimed = outcome == AppendOutcome::Success && !json["matchIndex"].is_null();
     let end = if is_claimed { number(json, "matchIndex")?.min(prev.0 + count) } else { prev.0 + count };
     let prev_index = prev.min(Index(end));

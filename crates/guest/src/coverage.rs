@@ -1,4 +1,5 @@
-//! The situations that a stage has to bring a server into. A pass without them would mean nothing.
+//! Checks that a stage's tests drove the server into all required situations, without which a pass would
+//! prove nothing.
 
 use crate::checks::{Check, Kind, Stage};
 use crate::judge::Finding;
@@ -7,6 +8,7 @@ use crate::step::{Input, Step, common_prefix};
 use crate::words::say;
 use std::collections::BTreeSet;
 
+/// A situation that the tests must drive a server into, such as leading a second term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Situation {
     Votes,
@@ -30,7 +32,7 @@ fn needed(stage: Stage) -> &'static [Situation] {
     }
 }
 
-/// The situations in the steps of one run.
+/// Returns the required situations that occurred in the steps of one run.
 pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situation> {
     let (mut reached, mut have_led) = (BTreeSet::new(), ServerSet::EMPTY);
     for step in steps {
@@ -41,6 +43,7 @@ pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situati
             Some(Body::RequestVoteReply { asked, granted: true }) if *asked < before.term);
         let is_append =
             matches!(step.received().map(|message| &message.body), Some(Body::AppendEntries { .. }));
+
         let found = [
             (Situation::Votes, sends(|body| matches!(body, Body::RequestVoteReply { granted: true, .. }))),
             (Situation::Leads, step.wins()),
@@ -55,6 +58,7 @@ pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situati
         ];
         reached
             .extend(found.into_iter().filter(|(_, is_reached)| *is_reached).map(|(situation, _)| situation));
+
         if matches!(step.input, Input::Start) {
             have_led = have_led.minus(server);
         } else if step.wins() {
@@ -64,7 +68,7 @@ pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situati
     reached
 }
 
-/// The verdict on a stage whose runs have reached only these situations, unless they suffice.
+/// Returns a finding for the first situation that the stage requires and its runs have not reached.
 pub fn find_gap(stage: Stage, reached: &BTreeSet<Situation>) -> Option<Finding> {
     let missing = needed(stage).iter().find(|situation| !reached.contains(situation))?;
     let sentence = say!("verdict-not-covered", situation = format!("{missing:?}")).into();

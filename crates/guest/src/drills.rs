@@ -1,6 +1,6 @@
-//! Drills: one guest among our own servers, which follow a fixed table of cases or act at random. So
-//! every input is one that a real cluster sends. A drill that fails is made short by leaving out moves, and by
-//! starting later.
+//! Step tests ("drills" in reports): one server under test among built-in servers, which follow a fixed case
+//! or act at random. So every input is one that a real cluster could send. A failing test is shrunk by
+//! dropping moves, and by starting from a later state.
 
 pub mod cases;
 mod examiner;
@@ -15,33 +15,34 @@ use crate::sim::{Action, Endpoint, PacketName, Setup};
 use crate::trial::Trial;
 use std::collections::BTreeMap;
 
-/// How long a drill waits for a guest, in multiples of its longest election timeout.
+/// How long a step test waits for the server under test, in multiples of its longest election timeout.
 const WAITED_TIMEOUTS: u64 = 3;
 
+/// One move of a step test, such as firing a timer or delivering a message.
 #[derive(Clone, Copy, Debug)]
 enum Move {
     Fire(ServerId, Timer),
-    /// The guest's time passes, until it times out or, as leader, sends something.
+    /// Time passes for the server under test, until it times out or, as leader, sends something.
     Wait,
     Propose(ServerId),
-    /// One of our servers sends its request to another, and gets the reply.
+    /// One built-in server sends its request to another, and gets the reply.
     Exchange(ServerId, ServerId),
-    /// Our leader sends the guest its entries from this index on, or only a heartbeat.
+    /// A built-in leader sends the server under test its entries from `next` on, or only a heartbeat.
     Send {
         from: ServerId,
         next: Index,
         empty: bool,
     },
-    /// The message arrives. With `again`, a copy stays on its way.
+    /// Delivers a message. With `again`, a duplicate stays in flight.
     Deliver {
         message: Origin,
         again: bool,
     },
-    /// The guest crashes and starts again.
+    /// The server under test crashes and restarts.
     Restart,
 }
 
-/// Names a message by the move that sent it, so that the name holds when other moves are left out.
+/// Identifies a message by the move that sent it, which stays valid when shrinking drops other moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Origin {
     number: usize,
@@ -50,21 +51,23 @@ struct Origin {
     nth: usize,
 }
 
+/// A replayable step test: an initial cluster and a list of moves.
 #[derive(Clone, Debug)]
 pub struct Drill {
     setup: Setup,
     start: Vec<Shorthand>,
-    /// Each with its number, which is above 0.
+    /// The moves, each with an id that counts from 1 and survives shrinking.
     moves: Vec<(usize, Move)>,
 }
 
-/// A drill under way.
+/// Executes the moves of a step test in a simulated cluster.
 struct Table {
     trial: Trial,
     guest: ServerId,
-    /// The messages to and from the guest that are on their way.
+    /// The messages in flight to and from the server under test.
     flying: BTreeMap<Origin, PacketName>,
-    /// Whether the guest has not timed out when it should have. A scene names that, so the drill ends here.
+    /// Whether the server under test missed its election timeout. The timed scenarios report that, so this
+    /// test just stops.
     is_stuck: bool,
 }
 
@@ -87,6 +90,7 @@ impl Table {
         let names = self.trial.world.network().packets().map(|packet| packet.name);
         let mut unnamed: Vec<PacketName> = names.filter(|it| it.from == guest || it.to == guest).collect();
         unnamed.sort();
+
         // Forgets the messages that are gone, and leaves only the new ones in `unnamed`.
         self.flying.retain(|_, name| unnamed.binary_search(name).map(|at| unnamed.remove(at)).is_ok());
         for name in unnamed {
@@ -132,7 +136,9 @@ impl Table {
                 trial.act(Action::Restart { server: guest });
             }
         }
-        // What the guest has put off belongs to this move.
+
+        // Fire timers until the server has done its deferred work, such as a late reply, so that this counts
+        // as part of the move.
         while self.seat(|seat| seat.ledger.has_duties()) == Some(true) && self.fire_next(false) {}
         self.name_messages(number);
     }
@@ -145,7 +151,7 @@ impl Table {
         self.trial.server(id).node.role().name()
     }
 
-    /// Fires the guest's next timer, and says whether there was one.
+    /// Fires the next timer of the server under test. Returns whether there was one.
     fn fire_next(&mut self, may_time_out: bool) -> bool {
         let may_time_out = may_time_out || self.trial.timing().polls;
         let timer = self.seat(|seat| seat.next_timer(|timer| may_time_out || timer != Timer::Election));
@@ -154,7 +160,8 @@ impl Table {
 
     fn wait(&mut self, number: usize) {
         let (timing, leads) = (self.trial.timing(), self.role(self.guest) == RoleName::Leader);
-        // A pause spares a server that polls a deadline most of its ticks. One that counts them needs them all.
+        // Jumping the clock saves most ticks of a server that polls a deadline. A server that counts ticks
+        // still gets them all.
         let pause_us = if leads { timing.shortest_us / 2 } else { timing.longest_us };
         let Some(until_us) = self.seat(|seat| {
             seat.ahead_us += if timing.polls { pause_us } else { 0 };
@@ -162,6 +169,7 @@ impl Table {
         }) else {
             return;
         };
+
         while self.seat(|seat| seat.ahead_us < until_us) == Some(true) && self.fire_next(!leads) {
             self.name_messages(number);
             if self.trial.has_timed_out() || leads && self.flying.keys().any(|it| it.number == number) {
@@ -179,8 +187,8 @@ impl Table {
         }
     }
 
-    /// The cluster as a start. The shorthand has no votes, so all but leaders move on to the latest term: then no
-    /// election can be held twice.
+    /// Returns the cluster's state as the start of another test. The notation has no votes, so all but
+    /// built-in leaders become followers in the latest term, and no election can be held twice.
     fn as_start(&self) -> Vec<Shorthand> {
         let mut states = notation::of_world(&self.trial.world);
         let latest = states.iter().map(|state| state.term).max().unwrap_or_default();
@@ -210,25 +218,25 @@ impl MoveRecorder {
         self.table.play(number, step);
     }
 
-    /// Our own servers.
+    /// Returns the built-in servers.
     fn peers(&self) -> Vec<ServerId> {
         let world = &self.table.trial.world;
         world.ids().filter(|id| !world.guest_seats().contains(*id)).collect()
     }
 
-    /// The messages on a link, the oldest first.
+    /// Returns the messages in flight from one server to another, the oldest first.
     fn between(&self, from: ServerId, to: ServerId) -> impl DoubleEndedIterator<Item = Origin> {
         self.table.flying.keys().filter(move |it| (it.from, it.to) == (from, to)).copied()
     }
 
-    /// The guest's election timeout passes.
+    /// Lets the election timeout of the server under test elapse.
     fn time_out(&mut self) {
         let Table { trial, guest, .. } = &self.table;
         let has_timer = !trial.timing().polls && trial.server(*guest).timer(Timer::Election).is_some();
         self.play(if has_timer { Move::Fire(*guest, Timer::Election) } else { Move::Wait });
     }
 
-    /// One of our servers stands, and asks the others of ours until it has won.
+    /// Makes a built-in server a candidate, which asks the other built-in servers for votes until it wins.
     fn elect(&mut self, peer: ServerId) {
         self.play(Move::Fire(peer, Timer::Election));
         for voter in self.peers() {
@@ -254,7 +262,8 @@ impl Drill {
         self.play(examinee).trial
     }
 
-    /// The shortest drill found that breaks the same check with no more doubt.
+    /// Returns the shortest variant found of this test that breaks `check` with an ambiguity of at most
+    /// `doubt`.
     pub fn shrink(mut self, examinee: Examinee, check: Check, doubt: usize) -> Drill {
         let fails = |drill: &Drill| {
             drill
@@ -264,8 +273,10 @@ impl Drill {
                 .as_ref()
                 .is_some_and(|it| it.check == check && it.doubt <= doubt)
         };
+
         loop {
             let length = self.moves.len();
+            // Drop runs of moves, long ones first.
             for size in [16, 8, 4, 3, 2, 1] {
                 let mut end = self.moves.len();
                 while end >= size {
@@ -278,6 +289,8 @@ impl Drill {
                     }
                 }
             }
+
+            // Replace the first moves with the state that they lead to.
             let later = (1..self.moves.len()).rev().map(|done| {
                 let (past, rest) = self.moves.split_at(done);
                 let start = Drill { moves: past.to_vec(), ..self.clone() }.play(examinee).as_start();
@@ -286,6 +299,7 @@ impl Drill {
             if let Some(later) = later.into_iter().find(fails) {
                 self = later;
             }
+
             if self.moves.len() == length {
                 return self;
             }

@@ -1,4 +1,5 @@
-//! A failed run as a learner reads it: the verdict, the script that shows it, and a run for the page.
+//! The report of a failed test: the verdict, a transcript of the steps that show it, and a recording for the
+//! page.
 
 use crate::checks::{Check, Kind};
 use crate::explain::phrase;
@@ -14,11 +15,11 @@ use crate::trial::Trial;
 use crate::words::{in_braces, say};
 use serde::{Deserialize, Serialize};
 
-/// Of a run in simulated time, only the last steps and faults are listed.
+/// How many of its last steps the report of a timed run lists.
 pub const STEPS_SHOWN: usize = 4;
 const FAULTS_SHOWN: usize = 12;
 
-/// What is wrong, in words.
+/// The description of one problem in a server under test, formatted for its author.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
@@ -28,31 +29,31 @@ pub struct Verdict {
     pub check: String,
     /// What happened, with the values that were compared.
     pub sentence: String,
-    /// Where the rule is written.
+    /// The source of the broken rule, such as a part of Figure 2.
     pub source: String,
-    /// What the mistake can cost.
+    /// The mistake's possible consequence.
     pub cost: String,
 }
 
-/// A verdict with the run that shows it.
+/// A failed test: the verdict, and the run that demonstrates it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Failure {
-    /// What is wrong.
+    /// The description of the problem.
     #[serde(flatten)]
     pub verdict: Verdict,
-    /// The drill, scene or storm.
+    /// The name of the test that failed.
     pub test: String,
-    /// How many inputs the guest got, not counting starts.
+    /// How many inputs the server under test got, not counting starts.
     pub inputs: usize,
-    /// The faults that came before the script.
+    /// The last faults that were injected into the run.
     pub faults: Vec<String>,
-    /// The guest's last steps.
+    /// The last steps of the server under test.
     pub script: Vec<Line>,
-    /// The run with the guest's answers, which opens without its code.
+    /// The recorded run. It includes the tested server's outputs, so it replays without that server's code.
     #[serde(skip)]
     pub run: Option<Document>,
-    /// What is allowed there, in one sentence.
+    /// The broken rule, in one sentence.
     #[serde(skip)]
     pub(crate) rule: String,
     #[serde(skip)]
@@ -64,7 +65,7 @@ pub struct Failure {
     pub(crate) picture: Vec<Row>,
 }
 
-/// One step of a script.
+/// One step in the transcript of a failed test: the server's input, its printed output, and what it did.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Line {
@@ -87,6 +88,7 @@ impl Verdict {
         } else {
             format!("{sentence}{stop}")
         };
+
         Verdict {
             kind,
             check: check.name(),
@@ -97,7 +99,7 @@ impl Verdict {
     }
 }
 
-/// How many inputs the guest got, not counting starts.
+/// Counts the inputs that the servers under test got, except for starts.
 pub fn inputs(trial: &Trial) -> usize {
     trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
 }
@@ -125,7 +127,7 @@ impl Failure {
     pub(crate) fn of(trial: &Trial, finding: &Finding, test: String) -> Failure {
         let (mut verdict, is_timed) = (Verdict::of(finding), !trial.world.is_manual());
         let Hello { naming, hint, .. } = trial.host().hello.clone();
-        // An exception has its own suggestion.
+        // Omit the hint about a misspelt field if the exception's text already has one.
         let hint = hint.filter(|_| !verdict.sentence.contains("Did you mean"));
         verdict.sentence.extend(hint.map(|hint| format!(" {hint}")));
 
@@ -167,7 +169,7 @@ impl Failure {
         }
     }
 
-    /// The verdict and its script, for a terminal.
+    /// Formats the verdict and the transcript for a terminal.
     #[must_use]
     pub fn told(&self) -> String {
         let Verdict { sentence, source, check, cost, .. } = &self.verdict;
@@ -175,6 +177,7 @@ impl Failure {
         if self.script.is_empty() {
             return text;
         }
+
         text += &format!("\nFound in {}.", self.test);
         if !self.faults.is_empty() {
             text += &format!(" What happened to the cluster:\n  {}\n", self.faults.join("\n  "));
@@ -187,6 +190,7 @@ impl Failure {
             inputs if inputs < self.script.len() => format!("{inputs} inputs show it:\n"),
             inputs => format!("The last steps, of {inputs} in the run:\n"),
         };
+
         for Line { input, printed, outcome } in &self.script {
             text += &format!("  {input}\n");
             text.extend(printed.lines().map(|line| format!("      | {line}\n")));
@@ -196,7 +200,7 @@ impl Failure {
     }
 }
 
-/// The last actions of a run that `is_shown` accepts.
+/// Describes the last actions of a run that `is_shown` accepts, one per line.
 pub fn faults<H: GuestHost>(
     trial: &Trial<H>,
     names: &dyn NameStyle,
@@ -207,6 +211,7 @@ pub fn faults<H: GuestHost>(
         !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action)
     };
     let line = |it: &Stamped| at(it.when.at_us, describe_action(&it.action)).format_with(names);
+
     let mut lines: Vec<String> = trial.actions.iter().skip(starts).filter(is_fault).map(line).collect();
     let hidden = lines.len().saturating_sub(FAULTS_SHOWN);
     if hidden > 0 {
@@ -227,7 +232,7 @@ fn describe_action(action: &Action) -> Arg {
     }
 }
 
-/// The script's steps and the verdict are the captions of the run.
+/// Returns the run as a document for the page, with the transcript's steps and the verdict as captions.
 pub fn document<'a, H: GuestHost>(
     trial: &Trial<H>,
     verdict: &Verdict,
@@ -243,6 +248,7 @@ pub fn document<'a, H: GuestHost>(
             printed.lines().fold(text, |before, line| say!("verdict-caption-printed", before, line).into());
         caption(event.0 + 1, text)
     };
+
     let Verdict { sentence, source, cost, check, .. } = verdict.clone();
     let mut captions: Vec<Caption> = steps.map(step).collect();
     // The page steps by events, so the verdict shares its caption with a step of the last event.
@@ -250,6 +256,7 @@ pub fn document<'a, H: GuestHost>(
     let last_step = captions.pop_if(|last| last.until == end).map(|last| last.text).unwrap_or_default();
     let text = say!("verdict-caption-end", sentence, source, cost, last_step).to_string();
     captions.push(caption(end, text.trim_end().into()));
+
     let mut document = Document::with_digests(&trial.recording()).ok()?;
     document.name = say!("verdict-run-name", check).into();
     let branch = document.branches.first_mut()?;

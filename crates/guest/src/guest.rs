@@ -1,4 +1,5 @@
-//! A program that has said hello, and the ways in which it can fail to answer.
+//! The connection to a guest, which is the program under test: sends it an input, and classifies its failures
+//! to answer.
 
 use crate::checks::Check;
 use crate::codec::excerpt;
@@ -11,18 +12,19 @@ use std::time::{Duration, Instant};
 /// How many characters are kept of what a step prints, and of an error.
 pub const PRINTED_MAX: usize = 2000;
 
+/// A running program under test that has completed its handshake.
 pub struct Guest {
     pub program: Box<dyn Program>,
     pub hello: Hello,
-    /// The real time that an answer may take.
+    /// The wall-clock time limit for one answer.
     pub limit: Duration,
-    /// Whether it is dead, out of step or too slow to be asked again.
+    /// Whether the program must not be used again, because it has exited, broken the protocol or is too slow.
     pub is_broken: bool,
 }
 
 impl Guest {
     pub fn ask(&mut self, line: &str) -> Result<Value, (Check, String)> {
-        // A browser has no such clock, and its sandbox ends an endless loop from outside.
+        // `Instant` is unavailable in a browser, where the sandbox ends an endless loop from outside.
         let begun = cfg!(not(target_arch = "wasm32")).then(Instant::now);
         self.is_broken = true;
         let text = self
@@ -31,7 +33,9 @@ impl Guest {
             .map_err(|what| (Check::HandlerFails, say!("verdict-program", what).into()))?;
         let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
         let answer: Value = answer.ok_or_else(|| (Check::Protocol, not_json(&text)))?;
-        // A kit reports an endless loop as an error, and each replay of it would take as long.
+
+        // Our support libraries report an endless loop as an error after a timeout, and each replay would
+        // take as long.
         let is_slow =
             answer["error"]["exhausted"] == true || begun.is_some_and(|it| it.elapsed() >= self.limit / 2);
         self.is_broken = if answer["error"].is_null() { answer["state"].is_null() } else { is_slow };
@@ -39,7 +43,8 @@ impl Guest {
     }
 }
 
-/// An answer's `error`. Its text comes first, since that is what the learner has to read.
+/// Describes the `error` field of an answer. The error's own text comes first, since it matters most to the
+/// learner.
 pub fn describe_error(error: &Value, handler: &str, input: String) -> String {
     let text = error["text"].as_str().map_or_else(|| error.to_string(), String::from);
     let mut text: String = text.trim_end().chars().take(PRINTED_MAX).collect();

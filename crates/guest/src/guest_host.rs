@@ -1,4 +1,4 @@
-//! What a trial needs of whoever stands between its world and its guests.
+//! The interface between a test run and the adapter for its servers under test.
 
 use crate::check::Violation;
 use crate::judge::Finding;
@@ -8,15 +8,15 @@ use crate::sim::guest::{Call, Report};
 use crate::timeline::answers::Answers;
 use crate::timing::Timing;
 
-/// Answers for the guests of a run, and keeps its findings.
+/// Connects the servers under test to a simulated cluster, and collects the problems found in them.
 pub trait GuestHost: Send + 'static {
-    /// What a guest does with an input. Nothing, if that ends the run.
+    /// Passes an input to a server under test, and returns its reaction. `None` if that ends the run.
     fn answer(&mut self, call: &Call) -> Option<Report>;
-    /// Learns of an event once it is over.
+    /// Called after each event of the simulation.
     fn note(&mut self, event: &Event);
-    /// Learns of the violations so far, after a step of this server.
+    /// Called after a step of `server`, with all property violations so far.
     fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>);
-    /// Takes a finding as a note, or as the end of the run.
+    /// Records a finding. Depending on its severity, this may end the run.
     fn record(&mut self, finding: Finding);
     fn is_over(&self) -> bool;
     fn timing(&self) -> Timing;

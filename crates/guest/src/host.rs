@@ -1,4 +1,5 @@
-//! Between the world and a guest's program: it passes each input on, has the answer judged, and reports it.
+//! Connects the simulator to a program that speaks the guest protocol: forwards each input, checks the
+//! answer, and converts it into effects.
 
 use crate::check::Violation;
 use crate::checks::{Check, Cost, Kind, Stage};
@@ -21,10 +22,10 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 
 const STEPS_MAX: usize = 100_000;
-/// The limit with the idle ticks of a polling server.
+/// The most steps in a run, including the idle ticks of a server that polls its timeouts.
 const TICKS_MAX: usize = 2_000_000;
 
-/// Whom a run tests, and by which rules.
+/// The program under test, with the stage, time scale and strictness of its tests.
 #[derive(Clone, Copy)]
 pub struct Examinee<'a> {
     pub guest: &'a Arc<Mutex<Guest>>,
@@ -33,24 +34,25 @@ pub struct Examinee<'a> {
     pub tolerance: Tolerance,
 }
 
-/// What a run goes on after.
+/// Which findings a test run continues after.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tolerance {
-    /// Only what Figure 2 allows.
+    /// Every deviation from Figure 2 ends the run.
     Strict,
+    /// Harmless deviations from Figure 2 are only noted.
     Habits,
-    /// Also errors, to see what comes of them.
+    /// The run continues even after errors, to show their consequences.
     Errors,
 }
 
-/// A message as its sender wrote it, with the request that it answers, if that is known.
+/// A message's original JSON, and that of the request it answers, if known.
 #[derive(Clone)]
 struct WrittenMessage {
     json: Arc<Value>,
     request: Option<Arc<Value>>,
 }
 
-/// An input that a guest got, and what came of it.
+/// One input to a server under test, and the server's answer.
 #[derive(Clone, Debug)]
 pub struct Turn {
     pub event: EventId,
@@ -58,39 +60,40 @@ pub struct Turn {
     pub server: ServerId,
     pub input: Input,
     pub before: State,
-    /// Nothing if the answer was no step.
+    /// The decoded step. `None` if the server failed or its answer was invalid.
     pub step: Option<Step>,
     pub printed: String,
-    /// Where in the guest's code it failed.
+    /// The source line at which the server's handler failed.
     pub line: Option<u64>,
 }
 
-/// The guests of one run.
+/// Drives and checks all servers under test in one run.
 pub struct Host {
     guest: Arc<Mutex<Guest>>,
     pub hello: Hello,
     stage: Stage,
     pub timing: Timing,
     tolerance: Tolerance,
-    /// How long a guest's duties may wait.
+    /// How long a server may defer required work, such as a reply.
     pub patience_us: Option<u64>,
     codec: Codec,
     pub seats: BTreeMap<ServerId, Seat>,
-    /// What guests wrote in the messages that they sent, and in the step under way.
+    /// The JSON of the messages sent so far.
     packets: HashMap<PacketName, WrittenMessage>,
+    /// The messages of the current step, which the simulator has not named yet.
     leaving: Vec<WrittenMessage>,
-    /// The request that arrived in each event, for its reply.
+    /// The request that arrived in each event, kept so that it can be attached to its reply.
     requests: HashMap<EventId, Arc<Value>>,
     committed: Index,
     /// All steps except idle ticks.
     pub turns: Vec<Turn>,
     pub answers: Answers,
-    /// What ended the run.
+    /// The finding that ended the run.
     pub finding: Option<Finding>,
     pub notes: Vec<Finding>,
-    /// Whether a rule of a later stage was broken, so that Raft's properties can't be expected to hold.
+    /// Whether property violations are ignored, for example because the server lacks a rule of a later stage.
     pub is_unfinished: bool,
-    /// The checks whose errors the run went on after.
+    /// The checks that were broken without ending the run.
     pub tolerated: BTreeSet<Check>,
 }
 
@@ -107,8 +110,9 @@ impl GuestHost for Host {
         if finding.habit.is_some() && self.tolerance == Tolerance::Strict {
             finding.kind = Kind::Error;
         }
-        // Beside our own servers, this habit can violate a property.
+        // In a cluster with built-in servers, this otherwise harmless deviation can violate a property.
         self.is_unfinished |= finding.habit == Some(Cost::SafeAmongOwnKind);
+
         match finding.kind {
             Kind::Note if self.notes.iter().any(|note| note.check == finding.check) => {}
             Kind::Note => self.notes.push(finding),
@@ -117,10 +121,11 @@ impl GuestHost for Host {
         }
     }
 
-    /// Learns the names that the world gave to messages.
+    /// Stores the JSON of outgoing messages under the names that the simulator gave them.
     fn note(&mut self, event: &Event) {
         let between_servers = event.sent.iter().filter(|name| name.to.server().is_some());
         self.packets.extend(between_servers.copied().zip(self.leaving.drain(..)));
+
         if let What::Delivered { message: name, content: Content::Raft(message) } = &event.what
             && let Some(written) =
                 self.packets.get(&PacketName { copy: 0, ..*name }).filter(|_| message.is_request())
@@ -188,6 +193,7 @@ impl Host {
         let Some(mut seat) = self.seats.remove(&id) else {
             return Err(Finding::new(Check::Protocol, id, say!("verdict-never-started", server = id).into()));
         };
+
         let report = match self.input(call, &mut seat).filter(|input| self.is_in_stage(input)) {
             Some(input) => self.turn(call, &mut seat, input, disk),
             None => Ok(seat.report(call.world.servers().len() as u8)),
@@ -196,7 +202,8 @@ impl Host {
         report
     }
 
-    /// A learner has no handlers yet for what later stages bring. A guest with extensions is past that.
+    /// Whether the learner has a handler for this input by the current stage. A server that declares
+    /// extensions gets all inputs.
     fn is_in_stage(&self, input: &Input) -> bool {
         let first = match input {
             Input::Start => Stage::Vote,
@@ -223,6 +230,7 @@ impl Host {
         let name = PacketName { copy: 0, ..*name };
         let ours = || WrittenMessage { json: Arc::new(self.codec.write_message(message)), request: None };
         let WrittenMessage { mut json, request } = self.packets.entry(name).or_insert_with(ours).clone();
+
         // Unless it is late, a reply was sent in the event in which its request arrived.
         let request = request.as_ref().or(event.causes[0].and_then(|cause| self.requests.get(&cause)));
         if let Some(request) = request.filter(|_| !message.is_request() && !message.is_unknown()) {
@@ -236,7 +244,7 @@ impl Host {
         let (kind, fields) = match input {
             Input::Start => {
                 let peers: Vec<ServerId> = world.ids().filter(|peer| *peer != id).collect();
-                // 31 bits, which every language has.
+                // The seed has 31 bits, so that it fits an integer in every language.
                 let seed =
                     draw(world.setup().seed, Purpose::ElectionTimeout, 0, id.number().into(), world.now_us())
                         >> 33;
@@ -258,6 +266,7 @@ impl Host {
                 format!(r#""id":{},"from":"{}","message":{}"#, seat.inputs, mail.message.from, mail.json),
             ),
         };
+
         let now_ms = (world.now_us() + seat.ahead_us) as f64 / 1000.0;
         format!(r#"{{"in":"{kind}","to":"{id}","nowMs":{now_ms},{fields}}}"#)
     }
@@ -275,11 +284,13 @@ impl Host {
         let (before, printed) = (seat.state.clone(), String::new());
         let mut turn =
             Turn { event: call.id, at_us, server: id, input, before, step: None, printed, line: None };
+
         let step = self.exchange(&line, &mut turn, seat, disk);
         let report = step.as_ref().map_err(Finding::clone).and_then(|step| {
             self.report(step, seat, call.world).map_err(|what| self.in_handler(&turn, Check::Protocol, what))
         });
         turn.step = step.ok();
+
         let is_idle = turn.printed.is_empty() && turn.step.as_ref().is_some_and(Step::is_idle_tick);
         if !is_idle || self.finding.is_some() {
             self.turns.push(turn);
@@ -312,18 +323,22 @@ impl Host {
             let what = say!("verdict-step-limit", limit = self.answers.0.len()).into();
             return Err(self.in_handler(turn, Check::Protocol, what));
         }
+
         let answer = lock(&self.guest).ask(line);
         let answer = answer.map_err(|(check, what)| self.in_handler(turn, check, what))?;
         turn.printed = answer["printed"].as_str().unwrap_or_default().chars().take(PRINTED_MAX).collect();
         turn.line = answer["error"]["line"].as_u64();
+
         let after = self.codec.read_state(&answer, &seat.state);
-        // A request that begins before the log can't be written or read, but the judge names its cause.
+        // With a nextIndex below 1, the handler may crash or send an invalid request. Report that cause
+        // instead of the symptom.
         let is_before_log = |after: &State| after.leads() && after.next.values().any(|next| *next < 1);
         let has_known_cause = self.stage >= Stage::Commit && after.as_ref().is_ok_and(is_before_log);
         if !answer["error"].is_null() && !has_known_cause {
             let sentence = describe_error(&answer["error"], handler(&turn.input), self.describe_input(turn));
             return Err(Finding::new(Check::HandlerFails, turn.server, sentence.into()));
         }
+
         let read = after.and_then(|after| {
             let (id, step, input, open) = (turn.server, seat.inputs, &turn.input, &seat.ledger.open);
             let mut sender = Sender { id, term: after.term, step, input, open, answered: Vec::new() };
@@ -333,6 +348,7 @@ impl Host {
         let invalid =
             |why| self.in_handler(turn, Check::Protocol, say!("verdict-invalid-answer", why).into());
         let (after, effects) = read.map_err(invalid)?;
+
         let (server, input, before) = (turn.server, turn.input.clone(), seat.state.clone());
         let (number, at_us) = (seat.inputs, turn.at_us + seat.ahead_us);
         Ok(Step { server, number, at_us, input, before, after, disk: disk.clone(), effects })
@@ -351,6 +367,7 @@ impl Host {
             saves: self.stage >= Stage::Survive,
             committed: self.committed,
         };
+
         for finding in judge(step, context, &mut seat.ledger) {
             if finding.check.stage() <= self.stage {
                 self.record(finding);
@@ -361,19 +378,22 @@ impl Host {
         }
     }
 
-    /// Judges a step, and puts it in the world's terms.
+    /// Checks a step against Figure 2, and converts it into state and effects for the simulator.
     fn report(&mut self, step: &Step, seat: &mut Seat, world: &World) -> Result<Report, String> {
         self.judge(step, seat, world);
+
         seat.state = step.after.clone();
         let log = suffix(&step.before.log, &step.after.log);
         let mut report = Report { log, ..seat.report(world.servers().len() as u8) };
-        // Until the stage that teaches saving, all is saved for the guest.
+
+        // Until the stage that teaches persistence, the server's state is saved automatically.
         let (hard, log) = if self.stage >= Stage::Survive {
             (step.disk_after().hard, &step.disk_after().log)
         } else {
             (report.hard, &step.after.log)
         };
-        // The properties take a guest's vote for final. But a crash may undo one that is neither saved nor told.
+        // The property checker treats a reported vote as final, so hide one that is neither saved nor
+        // revealed: a crash may undo it.
         if hard != report.hard && !seat.ledger.term.has_told_vote {
             report.hard.voted_for = None;
         }
@@ -386,10 +406,12 @@ impl Host {
                 log,
             }));
         }
+
         let (seed, server) = (world.setup().seed, u64::from(step.server.number()));
         let draw = |nth| draw(seed, Purpose::ElectionTimeout, nth + 1, server, step.at_us);
         report.effects.extend(seat.carry_out(step, draw)?);
-        // The order of a guest's map of peers must not matter.
+
+        // Sort by receiver, so that the iteration order of the server's map of peers does not affect the run.
         let mut sent: Vec<&Mail> = step.sent().collect();
         sent.retain(|mail| {
             first_stage(&mail.message) <= self.stage.max(Stage::Win) || self.hello.uses != Uses::default()
@@ -407,7 +429,8 @@ impl Host {
     }
 }
 
-/// Our servers would drop a reply whose term is below its request's, which a guest's own kind may accept.
+/// Raises a reply's term to at least that of its request. Built-in servers would otherwise drop a reply that
+/// the tested implementation itself may accept.
 fn for_world(message: &Message) -> Message {
     match message.body {
         Body::RequestVoteReply { asked, .. } | Body::AppendEntriesReply { asked, .. } => {
@@ -417,7 +440,7 @@ fn for_world(message: &Message) -> Message {
     }
 }
 
-/// The first stage in which a guest gets such a message.
+/// Returns the first stage of the course in which the server under test receives this type of message.
 fn first_stage(message: &Message) -> Stage {
     match message.body {
         Body::RequestVote { .. } => Stage::Vote,

@@ -1,4 +1,4 @@
-//! What the page asks of the judge, and what it gets back. Both travel as JSON.
+//! The test jobs that the page sends to its sandbox, and their replies. Both travel as JSON.
 
 use crate::checks::Stage;
 use crate::failure::{Failure, Verdict};
@@ -10,33 +10,33 @@ use crate::watch::{Watch, Watched};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// How many storms are one part of a job.
+/// How many fault runs go into each part when a job is split to run in parallel.
 const STORMS_PER_PART: u64 = 10;
 
-/// A job for the judge.
+/// A request from the page to test or run a learner's server.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
     /// Runs these stages, up to the first failure.
     Test(Vec<Stage>),
-    /// Runs these storms of the last stage, up to the first failure.
+    /// Plays the last stage's fault runs with these seeds, up to the first failure.
     Storms(Range<u64>),
-    /// Looks for a storm in which breaking the check of this name violates a property.
+    /// Looks for a fault run in which breaking the named check leads to a property violation.
     Cost(Stage, String),
-    /// Plays a run.
+    /// Advances a live run that the learner steers.
     Watch(Box<Watch>),
 }
 
-/// How far a job is: its stage, and the share of that which is done, in percent.
+/// A job's progress: the current stage of the course, and the percentage of it that is done.
 pub type Done = (Stage, u64);
 
-/// What a job came to.
+/// The result of testing or running a learner's server.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Reply {
-    /// Nothing was found, except for these notes.
+    /// The tests passed, with these notes.
     Passed(Vec<Verdict>),
     /// A stage failed.
     Failed(Box<Report>),
-    /// A run was played.
+    /// A live run was advanced.
     Watched(Box<Watched>),
 }
 
@@ -45,19 +45,19 @@ pub enum Reply {
 pub struct Report {
     /// The stage that failed.
     pub stage: Stage,
-    /// What is wrong.
+    /// The description of the problem.
     pub verdict: Verdict,
-    /// What Figure 2 allows there.
+    /// The broken rule, in one sentence.
     pub rule: String,
-    /// The rule of ours whose recording shows the cost.
+    /// The rule whose example recording shows the mistake's consequence.
     pub example: Option<Rule>,
     /// The line at which a handler failed.
     pub line: Option<u64>,
-    /// The step, or the cluster that is stuck.
+    /// A diagram of the faulty step, or of the stalled cluster.
     pub picture: Vec<Row>,
-    /// The faults and steps that led there. What a step did and printed is indented.
+    /// The faults and steps that led to the failure. A step's effects and printed output are indented.
     pub script: Vec<String>,
-    /// The run, as a document.
+    /// The recorded run, as JSON.
     pub run: Option<String>,
 }
 
@@ -68,6 +68,7 @@ fn failed(stage: Stage, failure: Failure) -> Reply {
         script.extend(line.printed.lines().map(|text| format!("    | {text}")));
         script.extend(line.outcome.iter().map(|text| format!("    {text}")));
     }
+
     Reply::Failed(Box::new(Report {
         stage,
         verdict: failure.verdict,
@@ -85,7 +86,7 @@ impl Reply {
         outcome.failure.map_or(Reply::Passed(outcome.notes), |failure| failed(stage, failure))
     }
 
-    /// The reply to a job, from those to its parts. It takes none after the first that does not pass.
+    /// Merges the replies to a job's parts, stopping at the first that does not pass.
     pub fn merge(parts: impl Iterator<Item = Reply>) -> Reply {
         let mut notes: Vec<Verdict> = Vec::new();
         for part in parts {
@@ -98,7 +99,7 @@ impl Reply {
 }
 
 impl Job {
-    /// Parts that can run side by side.
+    /// Splits the job into parts that can run in parallel.
     #[must_use]
     pub fn split(&self) -> Vec<Job> {
         let storms = (0..STORMS / STORMS_PER_PART)
@@ -112,11 +113,11 @@ impl Job {
         }
     }
 
-    /// Does the job, and tells how far it is on the way.
+    /// Runs the job, and reports its progress to `tell`.
     pub fn run(&self, suite: &Suite, tell: &(dyn Fn(Done) + Sync)) -> Reply {
         let progress = |stage| {
             move |kind: TrialKind, done: u64, all: u64| {
-                // Drills and scenes take about half of a stage each.
+                // Step tests and scenarios each take about half of a stage's time.
                 let (from, share) = match kind {
                     TrialKind::Drill => (0, 50),
                     TrialKind::Scene => (50, 50),
@@ -126,6 +127,7 @@ impl Job {
                 true
             }
         };
+
         match self {
             Job::Test(stages) => Reply::merge(stages.iter().map(|&stage| {
                 tell((stage, 0));

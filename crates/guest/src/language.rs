@@ -1,29 +1,29 @@
-//! The languages that have a kit.
+//! The programming languages for which Wavetank provides starter code and a support library.
 
 /// A programming language that the page can run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Language {
-    /// As it stands in files, addresses and the browser's storage.
+    /// The identifier in files, URLs and the browser's storage.
     pub name: &'static str,
-    /// As people write it.
+    /// The name that is shown to users.
     pub title: &'static str,
     /// The name of a server's file.
     pub file: &'static str,
 }
 
-/// All of them, the default first.
+/// The supported languages, the default first.
 pub const LANGUAGES: [Language; 2] = [
     Language { name: "python", title: "Python", file: "server.py" },
     Language { name: "javascript", title: "JavaScript", file: "server.mjs" },
 ];
 
 impl Language {
-    /// The language of this name.
+    /// Looks a language up by its identifier, such as `python`.
     pub fn named(name: &str) -> Option<Language> {
         LANGUAGES.into_iter().find(|language| language.name == name)
     }
 
-    /// The language of a file, by the ending of its name.
+    /// Returns the language of a file, judging by its extension.
     pub fn of_file(path: &str) -> Option<Language> {
         match path.to_lowercase().trim_end_matches(".txt").rsplit('.').next()? {
             "py" => Some(LANGUAGES[0]),

@@ -1,8 +1,10 @@
 //! Tests a Raft server that somebody else wrote, in any language, and names the line of Figure 2 that it breaks.
 //!
-//! The server is a *guest*: a program that speaks `docs/protocol.md`. A host seats it in a simulated world, and a
-//! judge asks of each step what Figure 2 allows, never what our own server would have done. Runs come from drills,
-//! scenes and storms. This crate serves the command line and the page, and its items are no stable interface.
+//! The server under test is a *guest*: a program that speaks `docs/protocol.md`. A host connects it to a
+//! simulated cluster, and the *judge* checks each of its steps against Figure 2. There are three kinds of
+//! tests: step tests, timed scenarios and random fault runs.
+//!
+//! This crate serves the command line and the page. Its interface is not stable.
 
 mod checks;
 mod codec;
@@ -49,11 +51,12 @@ use wavetank_explore as explore;
 use wavetank_raft as raft;
 use wavetank_sim::{check, kv, sim, timeline};
 
-/// The files that `wavetank new python` writes, the learner's first.
+/// The names and contents of the files that `wavetank new python` writes: the starter code and the support
+/// library.
 pub const PYTHON: [(&str, &str); 2] =
     [("server.py", include_str!("../kits/server.py")), ("wavetank.py", include_str!("../kits/wavetank.py"))];
 
-/// The same for `wavetank new javascript`.
+/// The names and contents of the files that `wavetank new javascript` writes.
 pub const JAVASCRIPT: [(&str, &str); 2] = [
     ("server.mjs", include_str!("../kits/server.mjs")),
     ("wavetank.mjs", include_str!("../kits/wavetank.mjs")),

@@ -1,4 +1,4 @@
-//! Verdicts are written with the names of Figure 2, and are shown with those of the learner's language.
+//! Spells Figure 2's field names as the learner's programming language does, such as `voted_for` in Python.
 
 use crate::i18n::NameStyle;
 
@@ -19,20 +19,20 @@ const PYTHON_NAMES: [(&str, &str); 13] = [
     ("false", "False"),
 ];
 
-/// How a guest's author spells things.
+/// The naming convention for fields in the code of a server under test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Naming {
-    /// As the protocol does.
+    /// The names of the JSON protocol.
     #[default]
     Protocol,
-    /// As the Python kit does.
+    /// Python's names, in snake case.
     Python,
-    /// As the JavaScript kit does.
+    /// JavaScript's names, in camel case.
     JavaScript,
 }
 
 impl Naming {
-    /// That of a language, by its name in the answer to `hello`.
+    /// Returns the convention for the `language` that a server names in its handshake.
     #[must_use]
     pub fn of(language: &str) -> Naming {
         match language {
@@ -53,7 +53,7 @@ impl Naming {
         spellings.iter().find(|(usual, _)| *usual == name).map(|(_, spelling)| *spelling)
     }
 
-    /// The line that declares an extension.
+    /// Returns the line of code that declares an extension such as `preVote`.
     pub(crate) fn declaration(self, extension: &str) -> String {
         match self {
             Naming::Protocol => format!(r#""uses":["{extension}"]"#),

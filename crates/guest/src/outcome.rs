@@ -1,4 +1,4 @@
-//! Adds up the runs of a stage.
+//! Combines the results of all test runs in a stage of the course.
 
 use crate::checks::Stage;
 use crate::coverage::{Situation, find_gap};
@@ -7,17 +7,17 @@ use crate::judge::Finding;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-/// What the tests of a stage came to.
+/// The result of testing one stage of the course.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
-    /// How many drills were played.
+    /// The number of step tests that were run.
     pub drills: u64,
-    /// How many scenes.
+    /// The number of scenarios that were run.
     pub scenes: u64,
-    /// How many storms.
+    /// The number of fault runs.
     pub storms: u64,
-    /// How many steps were judged.
+    /// The number of server steps that were checked.
     pub steps: u64,
     /// How much time was simulated.
     pub simulated_us: u64,
@@ -25,11 +25,12 @@ pub struct Outcome {
     pub notes: Vec<Verdict>,
     /// Why the stage failed.
     pub failure: Option<Failure>,
-    /// The other checks that drills broke, the most harmful first. They may have the same cause.
+    /// The other checks that step tests broke, the most harmful first. They may have the same cause as
+    /// `failure`.
     pub others: Vec<Verdict>,
 }
 
-/// What is kept of a run.
+/// The findings and statistics of one finished test run.
 pub struct Ran<T> {
     pub steps: u64,
     pub simulated_us: u64,
@@ -38,25 +39,25 @@ pub struct Ran<T> {
     pub found: Option<Found<T>>,
 }
 
-/// An outcome under way.
+/// Accumulates the results of a stage's test runs.
 #[derive(Default)]
 pub struct OutcomeBuilder {
     pub outcome: Outcome,
     notes: Vec<Finding>,
     situations: BTreeSet<Situation>,
-    /// Whether the caller has cut some runs short.
+    /// Whether the caller stopped the tests early.
     is_cut: bool,
 }
 
 pub enum Found<T> {
-    /// A finding that came again in a replay, with the test and its number of inputs.
+    /// A finding that a replay reproduced, with the test and its number of inputs.
     Repeatable(Finding, T, usize),
-    /// A failure that a replay can't make shorter.
+    /// A failure that can't be replayed and shrunk.
     Final(Box<Failure>),
 }
 
 impl OutcomeBuilder {
-    /// Counts a run, and gives back its finding if that can be repeated.
+    /// Adds a run's statistics and notes, and returns its finding if that is reproducible.
     pub fn add<T>(&mut self, ran: Ran<T>) -> Option<(Finding, T, usize)> {
         self.outcome.steps += ran.steps;
         self.outcome.simulated_us += ran.simulated_us;
@@ -66,6 +67,7 @@ impl OutcomeBuilder {
                 self.notes.push(note);
             }
         }
+
         match ran.found? {
             Found::Repeatable(finding, test, inputs) => Some((finding, test, inputs)),
             Found::Final(failure) => {
@@ -80,7 +82,8 @@ impl OutcomeBuilder {
         is_wanted && self.outcome.failure.is_none()
     }
 
-    /// A whole `stage` passes only if its runs have reached all that it needs.
+    /// Returns the combined result. If a whole `stage` was run, it also fails when the tests missed a
+    /// required situation.
     pub fn finish(mut self, stage: Option<Stage>) -> Outcome {
         let gap = stage.filter(|_| !self.is_cut).and_then(|stage| find_gap(stage, &self.situations));
         self.notes.sort_by_key(|note| note.cost().rank());

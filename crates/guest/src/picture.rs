@@ -1,4 +1,5 @@
-//! A failure as rows of logs: the state before the step, the input, the state after it, and the log that was allowed.
+//! Builds the data for the diagram of a failed test: the state before the step, the input, the state after
+//! it, and the correct log.
 
 use crate::checks::Kind;
 use crate::host::Turn;
@@ -11,56 +12,57 @@ use crate::step::{Effect, Input, Mail, State, common_prefix};
 use crate::trial::Trial;
 use serde::{Deserialize, Serialize};
 
-/// How many indexes are shown, and how many of them come before the first one that matters.
+/// The number of log indexes that are shown.
 const COLUMNS: u64 = 12;
+/// How many of the shown indexes precede the first relevant one.
 const CONTEXT: u64 = 4;
 
-/// What a row shows.
+/// The meaning of a row in the diagram of a failed test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Part {
     /// The server before the step.
     Before,
-    /// What it got.
+    /// The input that the server received.
     Input,
     /// The server after the step.
     After,
-    /// The log that Figure 2 asks for, if it has another.
+    /// The log that Figure 2 requires, if the server's differs.
     Allowed,
     /// One server of a cluster that is stuck.
     Stuck,
 }
 
-/// One row of the picture.
+/// One row in the diagram of a failed test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// What it shows.
+    /// Whether the row shows a state, an input or the correct log.
     pub part: Part,
-    /// Whose it is.
+    /// The server that the row is about.
     pub server: ServerId,
     /// Role, term, vote and commitIndex.
     pub state: Option<(RoleName, Term, Option<ServerId>, u64)>,
-    /// The input, or what the server did.
+    /// Text that describes the input, or the server's reaction.
     pub lines: Vec<String>,
     /// Whether a message in these lines lists entries by their terms.
     #[serde(default)]
     pub lists_entries: bool,
-    /// The previous entry that an AppendEntries names, by index and term.
+    /// The prevLogIndex and prevLogTerm of a received AppendEntries.
     #[serde(default)]
     pub prev: Option<(u64, Term)>,
-    /// Its entries, within the indexes that are shown.
+    /// The log entries within the visible range of indexes.
     pub cells: Vec<Cell>,
 }
 
-/// One entry of a row.
+/// A log entry in the diagram of a failed test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cell {
-    /// Its index.
+    /// The entry's index in the log.
     pub index: u64,
-    /// Its term.
+    /// The entry's term.
     pub term: Term,
-    /// Its command; empty for a no-op.
+    /// The entry's command; empty for a no-op.
     pub command: String,
-    /// Whether the step has deleted it.
+    /// Whether the faulty step deleted the entry.
     pub is_deleted: bool,
 }
 
@@ -107,7 +109,7 @@ fn changed_indexes(before: &State, after: &State, naming: Naming) -> Vec<String>
     lines
 }
 
-/// The rows of a step, and the first index that matters.
+/// Returns the rows for one step, and the log index that must be visible.
 fn step(turn: &Turn, naming: Naming) -> (Vec<Row>, u64) {
     let (server, before) = (turn.server, &turn.before);
     let lines = vec![script::input(server, &turn.input, naming).into()];
@@ -122,6 +124,7 @@ fn step(turn: &Turn, naming: Naming) -> (Vec<Row>, u64) {
         (input.cells, focus) = (cells(prev_index.0 + 1, entries.iter()), focus.min(prev_index.0));
         input.prev = Some((prev_index.0, *prev_term));
     }
+
     let mut rows = vec![state_row(Part::Before, server, before), input];
     let Some(step) = &turn.step else { return (rows, focus) };
     let mut lines = changed_indexes(before, &step.after, naming);
@@ -134,6 +137,7 @@ fn step(turn: &Turn, naming: Naming) -> (Vec<Row>, u64) {
     let deleted = rows[0].cells.iter().skip(after.cells.len());
     after.cells.extend(deleted.map(|cell| Cell { is_deleted: true, ..cell.clone() }));
     rows.push(after);
+
     if let Some(allowed) = allowed_log(step).filter(|allowed| *allowed != step.after.log) {
         focus = common_prefix(&allowed, &step.after.log).0;
         rows.push(log_row(Part::Allowed, server, &allowed));
@@ -150,7 +154,7 @@ fn cluster(trial: &Trial) -> (Vec<Row>, u64) {
     (rows.collect(), nodes().map(|node| node.commit().0).min().unwrap_or(0))
 }
 
-/// The step in which the finding was made, or the cluster at the end if no single step shows it.
+/// Returns the rows for the faulty step, or for the final cluster if no single step is at fault.
 pub fn of(trial: &Trial, finding: &Finding) -> Vec<Row> {
     let naming = trial.host().hello.naming;
     let last = trial.host().turns.last().cloned();
@@ -161,6 +165,7 @@ pub fn of(trial: &Trial, finding: &Finding) -> Vec<Row> {
     };
     let (mut rows, focus) =
         last.filter(is_culprit).map_or_else(|| cluster(trial), |turn| step(&turn, naming));
+
     let first = focus.saturating_sub(CONTEXT) + 1;
     for row in &mut rows {
         row.cells.retain(|cell| (first..first + COLUMNS).contains(&cell.index));

@@ -1,5 +1,5 @@
-//! Finds a guest's time scale before the tests: a server is started alone, and its timers run until it starts an
-//! election. Nothing is judged here, and a server that fails shows no timing.
+//! Measures a server's election timeout before the tests: the server is started alone, and its timers run
+//! until it starts an election. Nothing is checked here, and a server that fails gives no measurement.
 
 use crate::checks::Stage;
 use crate::codec::timer_range;
@@ -10,10 +10,11 @@ use crate::timing::{FOLLOWED, Timing};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// How often the server is started. A guest that draws its own timeouts shows their range only in several samples.
+/// How often the server is started. One that randomises its own timeouts shows their range only over several
+/// samples.
 const SAMPLES: u64 = 12;
 
-/// S1 of three servers, since its start.
+/// The server under test, running as S1 of three servers without a network.
 struct LoneServer<'a> {
     guest: &'a mut Guest,
     stage: Stage,
@@ -32,8 +33,9 @@ struct Sample {
 
 pub fn measure_timing(guest: &mut Guest, stage: Stage) -> Timing {
     let mut samples: Vec<Sample> = (0..SAMPLES).map_while(|seed| sample(guest, stage, seed, None)).collect();
-    // The first timeout may be longer than the others, and a server that sleeps and then looks at a flag differs from one
-    // with a timer only once it has heard something.
+
+    // Also measure after a message. The first timeout may be longer than the others, and a server that sleeps
+    // and then checks a flag only differs from one with a timer once it has received something.
     let vote =
         json!({"type": "RequestVote", "term": 1, "candidateId": "S2", "lastLogIndex": 0, "lastLogTerm": 0});
     let heartbeat = json!({
@@ -43,6 +45,7 @@ pub fn measure_timing(guest: &mut Guest, stage: Stage) -> Timing {
     let messages =
         [(Stage::Win, vote), (Stage::Lead, heartbeat)].into_iter().filter(|(first, _)| *first <= stage);
     samples.extend(messages.filter_map(|(_, message)| sample(guest, stage, 0, Some(message))));
+
     let polls = guest.hello.uses.ticks || samples.iter().any(|sample| sample.polls);
     let times = || samples.iter().map(|sample| sample.waited_us);
     let measured = times().min().zip(times().max()).map(|(min_us, max_us)| TimerRange { min_us, max_us });
@@ -57,7 +60,7 @@ fn sample(guest: &mut Guest, stage: Stage, seed: u64, message: Option<Value>) ->
     let (is_slow, due_us) = (seed % 2 == 1, BTreeMap::new());
     let mut server = LoneServer { guest, stage, is_slow, now_us: 0, due_us, term: Value::Null };
     let disk = json!({"currentTerm": 0, "votedFor": null, "log": []});
-    // Similar seeds give similar first numbers in some languages.
+    // Spread the seeds, since similar ones give similar first random numbers in some languages.
     let seed = (seed + 1) * 2_654_435_761 % (1 << 31);
     server.step(json!({"in": "start", "seed": seed, "peers": ["S2", "S3"], "disk": disk}))?;
     if let Some(message) = message {
@@ -75,6 +78,7 @@ impl LoneServer<'_> {
             if *due_us > 2 * FOLLOWED.max_us {
                 return None;
             }
+
             self.now_us = self.due_us.remove(&name)?;
             timeouts += u32::from(is_election);
             // The first stage has no handler for the timeout yet.
@@ -84,13 +88,14 @@ impl LoneServer<'_> {
         }
     }
 
-    /// Whether the server starts an election in this step.
+    /// Gives the server an input, and returns whether it starts an election. `None` if it fails.
     fn step(&mut self, mut input: Value) -> Option<bool> {
         if self.guest.is_broken {
             return None;
         }
         (input["to"], input["nowMs"]) = ("S1".into(), (self.now_us as f64 / 1000.0).into());
         let answer = self.guest.ask(&input.to_string()).ok().filter(|answer| answer["error"].is_null())?;
+
         let term = std::mem::replace(&mut self.term, answer["state"]["currentTerm"].clone());
         let mut stands = answer["state"]["role"] != "follower" || term != self.term;
         for effect in answer["do"].as_array().into_iter().flatten() {

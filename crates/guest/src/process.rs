@@ -1,4 +1,5 @@
-//! A guest as a child process, which is ended when it takes too long or is no longer needed.
+//! Runs a server under test as a child process, which is killed when it takes too long or is no longer
+//! needed.
 
 use crate::codec::excerpt;
 use std::ffi::OsString;
@@ -10,35 +11,35 @@ use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 const LINE_MAX: u64 = 1 << 20;
-/// An interpreter or a compiler has to start before the first answer.
+/// Extra time for the first answer, since an interpreter or a compiler has to start.
 const START: Duration = Duration::from_secs(10);
-/// Build tools print to standard output before the program runs.
+/// How many lines may precede the first answer. Build tools print to standard output before the program runs.
 const BANNER_LINES_MAX: usize = 100;
 /// How much of the end of standard error is kept, in bytes.
 const STDERR_MAX: usize = 2000;
 const POLL: Duration = Duration::from_millis(20);
 
-/// Something that answers the lines of the protocol.
+/// A program under test, which answers each line of JSON with one line.
 pub trait Program: Send {
-    /// The answer to a line.
+    /// Sends a line to the program, and returns its answer.
     ///
     /// # Errors
     /// What the program did instead, as a clause such as "exited with code 1". It is not asked again.
     fn ask(&mut self, line: &str) -> Result<String, String>;
 }
 
-/// How to start a guest.
+/// The command and the limits with which a server under test is started.
 #[derive(Clone, Debug)]
 pub struct Launch {
     /// The program and its arguments.
     pub words: Vec<OsString>,
-    /// The real time that one answer may take.
+    /// The wall-clock time limit for one answer.
     pub limit: Duration,
-    /// Set from outside to end all guests.
+    /// Setting this flag kills all processes that were started with it.
     pub stop: Arc<AtomicBool>,
 }
 
-/// A running guest. Dropping it ends it, and what it has started.
+/// The running process of a server under test. Dropping it kills the process and its descendants.
 #[derive(Debug)]
 pub struct Process {
     stdin: ChildStdin,
@@ -74,6 +75,7 @@ impl Launch {
         command.env("PYTHONHASHSEED", "0");
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
+
         let failed =
             |why: &dyn std::fmt::Display| format!("`{}` can't be started ({why}).", program.display());
         let mut child = command.spawn().map_err(|why| failed(&why))?;
@@ -82,12 +84,15 @@ impl Launch {
         else {
             return Err(failed(&"it has no pipes"));
         };
+
         let stderr = Arc::default();
         let tail = Arc::clone(&stderr);
         let stderr_reader = thread::spawn(move || keep_tail(pipe, &tail));
+
         let watched = Arc::new(Mutex::new(Watched { child, deadline: None, is_killed: false }));
         let (weak, stop) = (Arc::downgrade(&watched), Arc::clone(&self.stop));
         thread::spawn(move || watch(&weak, &stop));
+
         let stdout = BufReader::new(stdout);
         Ok(Process { stdin, stdout, stderr, stderr_reader, watched, limit: self.limit, has_answered: false })
     }
@@ -103,7 +108,8 @@ fn keep_tail(mut pipe: ChildStderr, tail: &Mutex<Vec<u8>>) {
     }
 }
 
-/// Reading and writing block, so another thread ends a guest that is overdue. That closes its pipes.
+/// Kills the child when its deadline passes or `stop` is set. That closes its pipes, and so wakes the thread
+/// that is blocked on them.
 fn watch(watched: &Weak<Mutex<Watched>>, stop: &AtomicBool) {
     while let Some(watched) = watched.upgrade() {
         let mut watched = lock(&watched);
@@ -121,7 +127,7 @@ impl Watched {
         if std::mem::replace(&mut self.is_killed, true) {
             return;
         }
-        // Each of these fails only if the guest is gone already.
+        // Errors are ignored: these calls fail only if the process has already exited.
         #[cfg(unix)]
         let _ = rustix::process::kill_process_group(
             rustix::process::Pid::from_child(&self.child),
@@ -141,7 +147,7 @@ impl Drop for Process {
 }
 
 impl Process {
-    /// The next line, or nothing if the output has ended.
+    /// Reads the next line of output. `None` if the output has ended.
     fn read(&mut self) -> Result<Option<String>, String> {
         let mut line = Vec::new();
         let length = (&mut self.stdout).take(LINE_MAX).read_until(b'\n', &mut line).unwrap_or(0);
@@ -168,7 +174,7 @@ impl Process {
         ))
     }
 
-    /// Why the output has ended.
+    /// Explains why the process's output has ended: a timeout, an exit or a closed pipe.
     fn silence(&mut self, limit: Duration) -> String {
         let mut watched = lock(&self.watched);
         if watched.is_killed {
@@ -178,6 +184,7 @@ impl Process {
                 "gave no answer within {seconds} s. Look for {cause}, or an answer that was not flushed"
             );
         }
+
         wait_briefly(|| !matches!(watched.child.try_wait(), Ok(None)));
         match watched.child.try_wait() {
             Ok(Some(status)) => match status.code() {
@@ -209,10 +216,11 @@ impl Program for Process {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let limit = if self.has_answered { self.limit } else { self.limit + START };
         lock(&self.watched).deadline = Some(Instant::now() + limit);
-        // If the guest is gone, the end of its output says why.
+        // A write fails if the process has exited, which the following read reports.
         let _ = self.stdin.write_all(format!("{line}\n").as_bytes());
         let answer = self.read_answer();
         lock(&self.watched).deadline = None;
+
         let clause = match answer {
             Ok(Some(answer)) => {
                 self.has_answered = true;

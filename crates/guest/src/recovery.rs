@@ -1,5 +1,5 @@
-//! What a healthy cluster has to achieve, and the name of the stall if it does not. Nothing here names a message:
-//! it only waits for conditions.
+//! Liveness checks: a healthy cluster must elect a leader and replicate a command, and a stall is diagnosed.
+//! These checks wait for states and not for particular messages, so they fit any implementation.
 
 use crate::checks::{Check, Kind};
 use crate::guest_host::GuestHost;
@@ -13,15 +13,16 @@ use crate::trial::Trial;
 use crate::words::{say, with_hint};
 
 pub const SECOND_US: u64 = 1_000_000;
-// These times are for the paper's scale.
-/// About 20 election timeouts.
+// These times suit the paper's election timeouts, and are scaled to the tested server's.
+/// The time allowed for electing a leader: about 20 election timeouts.
 const ELECTION_US: u64 = 5 * SECOND_US;
-/// A leader may spend a heartbeat to find each entry that a follower lacks, and another to send it.
+/// The time allowed per entry for repairing a log. A leader may need one heartbeat to find a missing entry,
+/// and another to send it.
 pub const ENTRY_US: u64 = 300_000;
-/// A leader can lose office to a late message of the trouble before.
+/// How many leaders may try in turn, since a message delayed by earlier faults can depose one.
 const LEADERS_MAX: usize = 6;
 
-/// Waits for a leader of a term after this one.
+/// Waits for a leader of a term above `after`, and reports a stall if none is elected.
 pub fn elect(trial: &mut Trial, after: Term) -> Option<ServerId> {
     elect_from(trial, after.next())
 }
@@ -38,8 +39,8 @@ fn elect_from<H: GuestHost>(trial: &mut Trial<H>, least: Term) -> Option<ServerI
     leader(trial).filter(|_| !trial.is_over())
 }
 
-/// Waits until some leader reaches a goal in its term. `goal` says whether it did, and otherwise fails the run or
-/// lets the next leader try.
+/// Calls `goal` for one leader after another until it returns true, and returns that leader. Reports a stall
+/// after too many leaders.
 pub fn with_a_leader<H: GuestHost>(
     trial: &mut Trial<H>,
     mut goal: impl FnMut(&mut Trial<H>, ServerId) -> bool,
@@ -51,12 +52,13 @@ pub fn with_a_leader<H: GuestHost>(
             return last;
         }
     }
+
     let sentence = say!("verdict-leaders-lost", count = LEADERS_MAX).into();
     trial.fail(Kind::Stall, Check::SendHeartbeats, last, sentence);
     None
 }
 
-/// Waits while the leader is in office. Whether it still is afterwards.
+/// Waits up to `for_us`, until `done` holds or the leader is deposed. Returns whether it still leads.
 pub fn in_office<H: GuestHost>(
     trial: &mut Trial<H>,
     leader: ServerId,
@@ -70,13 +72,13 @@ pub fn in_office<H: GuestHost>(
     leads(trial) && !trial.is_over()
 }
 
-/// A leader has to keep office for several election timeouts.
+/// Checks that some leader stays leader for several election timeouts, and returns it.
 pub fn keep_leader<H: GuestHost>(trial: &mut Trial<H>) -> Option<ServerId> {
     let for_us = trial.timing().long(2 * SECOND_US);
     with_a_leader(trial, |trial, leader| in_office(trial, leader, for_us, |_| false))
 }
 
-/// A new command has to be committed on all servers that run, and with `applies` also applied.
+/// Checks that a new command is committed on all running servers, and with `applies` also applied.
 pub fn replicate(trial: &mut Trial, applies: bool) {
     with_a_leader(trial, |trial, leader| {
         let before = trial.server(leader).node.log().last_index();
@@ -88,12 +90,14 @@ pub fn replicate(trial: &mut Trial, applies: bool) {
             trial.fail(Kind::Stall, Check::AppendCommand, leader, sentence);
             return false;
         };
+
         let longest = trial.world.servers().iter().map(|server| server.node.log().last_index().0).max();
         let timing = trial.timing();
         let patience_us = timing.long(2 * SECOND_US) + timing.short(ENTRY_US) * longest.unwrap_or(0);
         let is_done = |trial: &Trial| {
             running(trial).all(|server| if applies { server.applied } else { server.node.commit() } >= index)
         };
+
         let stayed = in_office(trial, leader, patience_us, is_done);
         if stayed && !is_done(trial) {
             let (check, server, what) = stall(trial, leader, index);
@@ -112,10 +116,11 @@ fn running(trial: &Trial) -> impl Iterator<Item = &Server> {
     trial.world.servers().iter().filter(|server| server.up)
 }
 
-/// The first thing that did not happen on the way of an entry, and whose job it was.
+/// Finds the first phase of replicating an entry that did not happen, and the server responsible for it.
 fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Said) {
     let (host, own) = (trial.host(), &trial.server(leader).node);
     let nodes = || running(trial).map(|server| &server.node);
+
     if let Some(behind) = nodes().find(|node| common_prefix(node.log(), own.log()) < index) {
         let id = behind.id();
         let logs = say!(
@@ -139,6 +144,7 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Sai
             ),
         };
     }
+
     let uncounted = host.seats.get(&leader).and_then(|seat| {
         let is_low =
             |(peer, matched): &(&ServerId, &i64)| **matched < seat.ledger.acknowledged(**peer).0 as i64;
@@ -148,6 +154,7 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Sai
         let what = say!("verdict-stall-match", leader, peer = *peer, matched = matched.to_string(), index);
         return (Check::RaiseMatchIndex, leader, what);
     }
+
     if own.commit() < index {
         let what = say!(
             "verdict-stall-commit",
@@ -158,6 +165,7 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Sai
         );
         return (Check::CommitOnMajority, leader, what);
     }
+
     if let Some(behind) = nodes().find(|node| node.commit() < index) {
         let (id, commit) = (behind.id(), behind.commit());
         return match host
@@ -178,6 +186,7 @@ fn stall(trial: &Trial, leader: ServerId, index: Index) -> (Check, ServerId, Sai
             ),
         };
     }
+
     let late = running(trial).min_by_key(|server| server.applied).unwrap_or(trial.server(leader));
     let (id, applied) = (late.node.id(), late.applied);
     (

@@ -1,4 +1,5 @@
-//! Scenes: scripted situations in simulated time. They wait for conditions, and never name a message.
+//! Scenarios ("scenes" in reports): scripted tests in simulated time. They wait for states and not for
+//! particular messages, so they fit any implementation.
 
 mod clusters;
 mod start;
@@ -10,11 +11,12 @@ use crate::i18n::Said;
 use crate::trial::Trial;
 use crate::words::say;
 
+/// A scripted test of a cluster in simulated time.
 pub struct Scene {
-    /// Its variant of `verdict-scene`.
+    /// Selects the scenario's title in the message `verdict-scene`.
     name: &'static str,
     stage: Stage,
-    /// How many seeds it is played with.
+    /// The number of seeds with which the scenario is run.
     pub seeds: u64,
     pub play: fn(Examinee, u64) -> Trial,
 }

@@ -1,4 +1,4 @@
-//! A guest's steps in words, a few lines each.
+//! Describes the steps of a server under test, for the transcript in a failure report.
 
 use crate::codec::excerpt;
 use crate::i18n::{Arg, Said, all};
@@ -8,14 +8,14 @@ use crate::step::{Effect, Input, Mail, State, Step};
 use crate::words::{concat_text, in_a_row, in_braces, say};
 use serde_json::Value;
 
-/// The fields of Figure 2 in its order, for the messages whose types end in each way.
+/// Figure 2's message fields in its order, by the suffix of the message's type.
 const FIELDS: [(&str, &[&str]); 4] = [
     ("Vote", &["term", "lastLogIndex", "lastLogTerm"]),
     ("VoteReply", &["term", "voteGranted"]),
     ("AppendEntries", &["term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"]),
     ("AppendEntriesReply", &["term", "success"]),
 ];
-/// Fields that the rest of the line says already.
+/// Message fields that are omitted, because the rest of the transcript's line implies them.
 const IMPLIED: [&str; 4] = ["type", "candidateId", "leaderId", "request"];
 const TERMS_SHOWN: usize = 24;
 const EFFECTS_SHOWN: usize = 12;
@@ -31,7 +31,7 @@ fn list(terms: Vec<String>) -> Arg {
     }
 }
 
-/// A log by the terms of its entries.
+/// Describes a log by the terms of its entries, such as `[1 1 2]`.
 pub fn terms(log: &Log) -> Arg {
     list(log.iter().map(|entry| entry.term.to_string()).collect())
 }
@@ -40,10 +40,11 @@ fn message(json: &Value, naming: Naming) -> String {
     let Some(fields) = json.as_object() else { return String::new() };
     let kind = json["type"].as_str().unwrap_or_default();
     let own = FIELDS.iter().find(|(end, _)| kind.ends_with(end)).map_or(&["term"][..], |(_, names)| names);
-    // A guest with one struct for all messages sends the fields of the others too.
+    // Hide the fields of other message types, which a server with one struct for all messages sends too.
     let is_extra =
         |name: &&str| !IMPLIED.contains(name) && FIELDS.iter().all(|(_, names)| !names.contains(name));
     let others = fields.keys().map(String::as_str).filter(is_extra);
+
     let field = |name: &str| {
         Some(match fields.get(name)? {
             Value::Array(entries) if name == "entries" => {
@@ -56,12 +57,12 @@ fn message(json: &Value, naming: Naming) -> String {
     format!("{}({})", excerpt(kind), fields.join(", "))
 }
 
-/// Whether a message is written with a list of entries.
+/// Whether a message's description includes a list of entries.
 pub fn lists_entries(json: &Value) -> bool {
     json["type"].as_str().is_some_and(|kind| kind.ends_with("AppendEntries")) && json["entries"].is_array()
 }
 
-/// What happens to a server.
+/// Describes an input to a server, such as "S1 gets a command".
 pub fn input(server: ServerId, input: &Input, naming: Naming) -> Said {
     match input {
         Input::Start => say!("verdict-input-start", server),
@@ -95,13 +96,13 @@ fn length(TimerRange { min_us, max_us }: TimerRange) -> String {
     if min_us == max_us { min.to_string() } else { format!("{min}–{max}") }
 }
 
-/// The effects of a step.
+/// Describes the effects of a step, one per line.
 pub fn deeds(step: &Step, naming: Naming) -> Vec<Arg> {
     // Equal messages to several servers share a line.
     let mut deeds: Vec<(String, Vec<ServerId>)> = Vec::new();
     let mut applied: Option<(Index, Index)> = None;
     for effect in &step.effects {
-        // So do entries that are applied one after the other.
+        // Consecutive applied entries share a line.
         applied = match (effect, applied) {
             (Effect::Apply(index), Some((first, last))) if *index == last.next() => {
                 deeds.pop().map(|_| (first, *index))
@@ -128,6 +129,7 @@ pub fn deeds(step: &Step, naming: Naming) -> Vec<Arg> {
             _ => deeds.push((deed, to.into_iter().collect())),
         }
     }
+
     let line = |(deed, to): (String, Vec<ServerId>)| {
         if to.is_empty() {
             Arg::from(deed)
@@ -141,7 +143,8 @@ pub fn deeds(step: &Step, naming: Naming) -> Vec<Arg> {
     lines
 }
 
-/// What a step did. The state is given if it is new, or if `is_first` says that the reader has not seen it.
+/// Describes a step's effects, and then the server's state if it changed or this is the transcript's first
+/// step.
 pub fn outcome(step: &Step, is_first: bool, naming: Naming) -> Vec<Arg> {
     let mut lines = deeds(step, naming);
     let after = state(&step.after, naming);

@@ -1,4 +1,5 @@
-//! One server of a guest: its last reported state and its timers, in the world's terms.
+//! Tracks one server under test: its last reported state, and its named timers, which are mapped onto the
+//! simulator's.
 
 use crate::judge::Ledger;
 use crate::raft::{self, Durable, Index, ServerId, Timer, TimerRange};
@@ -21,20 +22,21 @@ fn world_timer(name: &str) -> Timer {
     }
 }
 
-/// One server of a guest, since its start.
+/// The state and timers of one server under test, since its last start.
 pub struct Seat {
     pub state: State,
     pub ledger: Ledger,
-    /// How many inputs it has got.
+    /// The number of inputs that the server has received.
     pub inputs: u64,
-    /// Its running timers, each with the earliest time on its clock at which it is due.
+    /// The running timers, each with the earliest time on the server's clock at which it can fire.
     timers: BTreeMap<String, u64>,
-    /// How far its clock is ahead. A timer that is fired by hand must not look early.
+    /// How far the server's clock is ahead of the simulation, so that a manually fired timer does not appear
+    /// early.
     pub ahead_us: u64,
 }
 
 impl Seat {
-    /// A server that starts from this disk. Its clock goes on from its earlier life.
+    /// Creates a server that starts from this disk. It keeps the clock offset that it had before its crash.
     pub fn new(disk: &Durable, earlier: Option<&Seat>) -> Seat {
         Seat {
             state: State::from_disk(disk),
@@ -55,7 +57,7 @@ impl Seat {
         self.earliest(is_candidate).map(|(name, _)| world_timer(name))
     }
 
-    /// The guest's name for a timer that fires now.
+    /// Expires the server's earliest timer that maps to `timer`, and returns its name.
     pub fn fire(&mut self, timer: Timer, now_us: u64) -> Option<String> {
         let (name, due_us) = self.earliest(|other| other == timer)?;
         let name = name.clone();
@@ -64,7 +66,7 @@ impl Seat {
         Some(name)
     }
 
-    /// A step in which nothing happens.
+    /// Returns the server's current state for the simulator, without any effects.
     pub fn report(&self, servers: u8) -> Report {
         let state = &self.state;
         let index = |indexes: &BTreeMap<ServerId, i64>, id| {
@@ -74,6 +76,7 @@ impl Seat {
             let matched = index(&state.matched, id).unwrap_or(self.ledger.acknowledged(id));
             (index(&state.next, id).unwrap_or_default(), matched)
         };
+
         Report {
             role: state.role,
             hard: state.hard(),
@@ -86,7 +89,8 @@ impl Seat {
         }
     }
 
-    /// What the world does for a step's timers and applied entries. `draw` gives the step's nth random number.
+    /// Converts a step's timers and applied entries into simulator effects. `draw` returns the step's nth
+    /// random number.
     pub fn carry_out(&mut self, step: &Step, draw: impl Fn(u64) -> u64) -> Result<Vec<raft::Effect>, String> {
         let mut effects = Vec::new();
         let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == SHARED);
@@ -114,6 +118,7 @@ impl Seat {
                 Effect::Send(_) | Effect::Save(_) => {}
             }
         }
+
         if self.timers.len() > TIMERS_MAX {
             return Err(say!("verdict-timer-limit", limit = TIMERS_MAX).into());
         }

@@ -1,4 +1,4 @@
-//! One step of a guest, as the judge sees it.
+//! The data of one step of a server under test: its input, its state before and after, and its effects.
 
 use crate::naming::Naming;
 use crate::raft::{
@@ -8,10 +8,10 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The name that the election timeout must have.
+/// The name that a server under test must give to its election timer.
 pub const ELECTION: &str = "election";
 
-/// The extensions that a guest declares.
+/// The extensions of Figure 2 that a server under test declares in its handshake.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Uses {
     pub pre_vote: bool,
@@ -20,18 +20,18 @@ pub struct Uses {
     pub ticks: bool,
 }
 
-/// What a guest says of itself before the first run.
+/// The handshake in which a program under test describes itself, before the first run.
 #[derive(Clone, Debug, Default)]
 pub struct Hello {
     pub uses: Uses,
     pub naming: Naming,
-    /// Its election timeout, if it need not be measured.
+    /// The declared election timeout. If there is none, it is measured.
     pub election: Option<TimerRange>,
-    /// What its kit finds suspicious in the code, for the verdict on a step.
+    /// A warning about the code, such as a misspelt field, which is appended to a failure report.
     pub hint: Option<String>,
 }
 
-/// What a guest reports of its memory.
+/// The in-memory Raft state that a server under test reports after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct State {
     pub role: RoleName,
@@ -68,7 +68,7 @@ impl State {
     }
 }
 
-/// A message in our terms, and as guests read it.
+/// A Raft message, both decoded and as the JSON that servers under test exchange.
 #[derive(Clone, Debug)]
 pub struct Mail {
     pub message: Message,
@@ -94,7 +94,7 @@ impl Mail {
         self.json["type"].as_str().unwrap_or_default()
     }
 
-    /// How far a successful AppendEntriesReply says that the log matches, if it says so.
+    /// Returns the optional `matchIndex` field of an AppendEntriesReply.
     pub fn match_index(&self) -> Option<Index> {
         self.json["matchIndex"].as_u64().map(Index)
     }
@@ -111,17 +111,18 @@ pub enum Input {
 #[derive(Clone, Debug)]
 pub enum Effect {
     Send(Mail),
-    /// What is on the disk from then on.
+    /// A write to disk, given as the disk's whole content afterwards.
     Save(Durable),
     Apply(Index),
     SetTimer(String, TimerRange),
     CancelTimer(String),
 }
 
+/// The reaction of a server under test to one input.
 #[derive(Clone, Debug)]
 pub struct Step {
     pub server: ServerId,
-    /// It counts from the server's start.
+    /// The step's number, counted from the server's last start.
     pub number: u64,
     /// The time on the server's clock.
     pub at_us: u64,
@@ -154,7 +155,7 @@ impl Step {
             .filter(|mail| !mail.message.is_request() && !mail.message.is_unknown() && mail.earlier.is_none())
     }
 
-    /// The timer that has fired.
+    /// Returns the name of the timer that fired, if that is the step's input.
     pub fn timer(&self) -> Option<&str> {
         match &self.input {
             Input::Timer(name) => Some(name),
@@ -166,7 +167,7 @@ impl Step {
         self.sent().any(|mail| matches!(mail.message.body, Body::PreVote { .. }))
     }
 
-    /// Whether the server acts on an election timeout, however it keeps that.
+    /// Whether any timer makes the server start an election or a pre-vote in this step.
     pub fn times_out(&self) -> bool {
         self.timer().is_some() && (self.after.term > self.before.term || self.sends_pre_vote())
     }
@@ -189,7 +190,7 @@ impl Step {
         self.timer() == Some(ELECTION)
     }
 
-    /// Whether it has become leader in this step.
+    /// Whether the server becomes leader in this step.
     pub fn wins(&self) -> bool {
         self.after.leads() && !(self.before.leads() && self.before.term == self.after.term)
     }
@@ -208,7 +209,7 @@ pub fn common_prefix(one: &Log, other: &Log) -> Index {
     Index(one.iter().zip(other.iter()).take_while(|(one, other)| one == other).count() as u64)
 }
 
-/// What turns one log into the other.
+/// Returns the suffix to write so that `old` becomes `new`. `None` if the logs are equal.
 pub fn suffix(old: &Log, new: &Log) -> Option<Suffix> {
     let from = (old != new).then(|| common_prefix(old, new).next())?;
     Some(Suffix { from, entries: new.slice(from, u64::MAX) })

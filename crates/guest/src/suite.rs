@@ -1,4 +1,4 @@
-//! The tests of a stage, on all cores, with a result that does not depend on how many there are.
+//! Runs the tests of a stage of the course in parallel. The result does not depend on the number of threads.
 
 use crate::checks::{Check, Stage};
 use crate::codec;
@@ -28,14 +28,14 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 const DRILLS: u64 = 400;
-/// How many failing random drills are compared to find the clearest verdict.
+/// How many failing random step tests are compared to find the clearest verdict.
 const FAILING_DRILLS: usize = 20;
 pub(crate) const STORMS: u64 = 200;
-/// How many storms are searched for the cost of a mistake.
+/// How many fault runs are searched for a property violation that a mistake causes.
 const COST_STORMS: u64 = 60;
-/// One run in so many is played twice, to see whether the guest is deterministic.
+/// One run in this many is played twice, to check that the server is deterministic.
 const TWICE_EVERY: u64 = 10;
-/// Of the drills that break the same check, so many are shrunk.
+/// How many of the step tests that break the same check are shrunk.
 const CANDIDATES: usize = 4;
 
 type SharedGuest = Arc<Mutex<Guest>>;
@@ -46,16 +46,16 @@ type Start<'a> = &'a (dyn Fn() -> Result<Box<dyn Program>, String> + Sync);
 pub enum TrialKind {
     /// One server gets prepared inputs.
     Drill,
-    /// A cluster goes through a script.
+    /// A cluster goes through a scripted scenario.
     Scene,
     /// A cluster suffers random faults.
     Storm,
 }
 
-/// Told of each finished run: its kind, how many are done, and how many there are. It says whether to go on.
+/// Called after each test run with its kind, the number done and the total. Returns whether to continue.
 pub type Progress<'a> = &'a mut (dyn FnMut(TrialKind, u64, u64) -> bool + Send);
 
-/// The tests of one program.
+/// The test suite for one Raft implementation.
 pub struct Suite<'a> {
     start: Start<'a>,
     limit: Duration,
@@ -64,12 +64,12 @@ pub struct Suite<'a> {
     tolerance: Tolerance,
     timings: Mutex<BTreeMap<Stage, Timing>>,
     idle: Mutex<Vec<SharedGuest>>,
-    /// The run that was watched last, which the next job may continue.
+    /// The latest live run, which the page's next job may continue.
     watched: Mutex<Option<Trial>>,
 }
 
 impl<'a> Suite<'a> {
-    /// Tests the programs that `start` gives, whose answers may take `limit` each.
+    /// Creates a suite for the program that `start` launches. Each of its answers may take up to `limit`.
     #[must_use]
     pub fn new(start: Start<'a>, limit: Duration, threads: usize) -> Suite<'a> {
         let (timings, idle, watched) = Default::default();
@@ -106,12 +106,13 @@ impl<'a> Suite<'a> {
         Ok(Arc::new(Mutex::new(Guest { program, hello, limit: self.limit, is_broken: false })))
     }
 
-    /// Lends a program that is in working order.
+    /// Calls `work` with an idle or new instance of the program, and keeps that for reuse unless it broke.
     fn with_program<T>(&self, work: impl FnOnce(&SharedGuest) -> T) -> Result<T, Box<Failure>> {
         let idle = lock(&self.idle).pop();
         let guest = idle.map_or_else(|| self.greet(), Ok);
         let guest =
             guest.map_err(|why| Failure::without_run(&Finding::new(Check::Protocol, None, why.into())))?;
+
         let result = work(&guest);
         if !lock(&guest).is_broken {
             lock(&self.idle).push(guest);
@@ -120,7 +121,7 @@ impl<'a> Suite<'a> {
     }
 
     fn timing(&self, stage: Stage) -> Result<Timing, Box<Failure>> {
-        // From this stage on, the probe is the same.
+        // All stages from `Lead` on measure the timeout alike, so they share one result.
         let (stage, mut timings) = (stage.min(Stage::Lead), lock(&self.timings));
         if let Some(known) = timings.get(&stage) {
             return Ok(*known);
@@ -134,7 +135,7 @@ impl<'a> Suite<'a> {
         self.with_program(|guest| work(Examinee { guest, stage, timing, tolerance: self.tolerance }))
     }
 
-    /// Plays one test. A failure is played again, and with `twice` a pass as well.
+    /// Runs one test. To check determinism, it is repeated if it fails or `twice` is set.
     fn run<T>(
         &self,
         stage: Stage,
@@ -148,6 +149,7 @@ impl<'a> Suite<'a> {
             let is_broken = lock(examinee.guest).is_broken;
             let is_final =
                 is_broken || finding.as_ref().is_some_and(|finding| finding.check == Check::Protocol);
+
             let difference =
                 (!is_final && (twice || finding.is_some())).then(|| difference(&trial, &play(examinee).1));
             let found = match (difference.flatten(), finding) {
@@ -159,6 +161,7 @@ impl<'a> Suite<'a> {
                 }
                 (None, finding) => finding.map(|finding| Found::Repeatable(finding, test, inputs(&trial))),
             };
+
             let host = trial.host();
             Ran {
                 steps: host.answers.0.len() as u64,
@@ -177,7 +180,7 @@ impl<'a> Suite<'a> {
         })
     }
 
-    /// Plays a failing test once more, for its script.
+    /// Replays a failing test, to write its report.
     fn show(
         &self,
         stage: Stage,
@@ -205,15 +208,15 @@ impl<'a> Suite<'a> {
         tally.finish(Some(stage))
     }
 
-    /// Some of the storms of the last stage, up to the first failure.
+    /// Plays the last stage's fault runs with these seeds, up to the first failure.
     pub(crate) fn some_storms(&self, seeds: Range<u64>, progress: Progress) -> Outcome {
         let mut tally = OutcomeBuilder::default();
         self.storms(seeds, &mut tally, progress);
         tally.finish(None)
     }
 
-    /// The table of cases, and then random drills. They go on after a failure, because a later one may give a
-    /// clearer verdict.
+    /// Runs the fixed step tests, and then random ones. They continue after a failure, because a later one
+    /// may give a clearer verdict.
     fn drills(&self, stage: Stage, seeds: Range<u64>, tally: &mut OutcomeBuilder, progress: Progress) {
         let (cases, mut failing) = (cases(stage), Vec::new());
         let (fixed, all) = (cases.len() as u64, cases.len() as u64 + DRILLS);
@@ -224,7 +227,8 @@ impl<'a> Suite<'a> {
                     .map_or_else(|| Drill::draw(it, seeds.start + nth - fixed), |case| case.play(it))
             })
         };
-        // How many failures compete for the verdict: all in the table, or else the first random ones.
+
+        // How many failures compete for the verdict: all those of fixed tests, or else the first random ones.
         let mut compared = FAILING_DRILLS;
         for_seeds(0..all, self.threads, run, |nth, ran| {
             tally.outcome.drills += 1;
@@ -235,6 +239,7 @@ impl<'a> Suite<'a> {
             let has_verdict = self.stops_early && nth + 1 >= fixed && failing.len() == compared;
             !has_verdict && tally.continues(progress(TrialKind::Drill, nth + 1, all))
         });
+
         let rank = |(finding, _, inputs): &(Finding, Drill, usize)| {
             (finding.cost().rank(), finding.doubt, finding.check, *inputs)
         };
@@ -242,6 +247,7 @@ impl<'a> Suite<'a> {
         failing.sort_by_key(rank);
         let outcome = &mut tally.outcome;
         let Some((best, ..)) = failing.first().filter(|_| outcome.failure.is_none()) else { return };
+
         let mut others: Vec<_> =
             failing.iter().chain(&later).filter(|(it, ..)| it.check != best.check).collect();
         others.sort_by_key(|other| rank(other));
@@ -250,6 +256,7 @@ impl<'a> Suite<'a> {
                 outcome.others.push(other);
             }
         }
+
         let alike = failing.iter().filter(|(it, ..)| (it.check, it.doubt) == (best.check, best.doubt));
         let shrunk = alike.take(CANDIDATES).map(|(finding, drill, _)| {
             self.show(stage, say!("verdict-test-drill").into(), finding, |it| {
@@ -269,6 +276,7 @@ impl<'a> Suite<'a> {
             if tally.outcome.failure.is_some() {
                 return;
             }
+
             for_seeds(seeds(seed, scene.seeds), self.threads, run, |_, ran| {
                 tally.outcome.scenes += 1;
                 if let Some((finding, seed, _)) = tally.add(ran) {
@@ -292,6 +300,7 @@ impl<'a> Suite<'a> {
                 failing.is_none() && tally.continues(progress(TrialKind::Storm, seed % STORMS + 1, STORMS))
             },
         );
+
         if let Some((seed, (finding, storm, _))) = failing {
             let shrunk = |it: Examinee| storm.shrink(it, finding.check).replay(it);
             tally.outcome.failure =
@@ -305,13 +314,15 @@ impl<'a> Suite<'a> {
         })
     }
 
-    /// A short storm in which the guest breaks the check of that name, and a property is violated afterwards.
+    /// Searches for a fault run in which the server breaks the named check and a property is then violated,
+    /// and shrinks it.
     pub(crate) fn cost(&self, stage: Stage, check: &str, progress: Progress) -> Option<Failure> {
         let violation = |trial: &Trial| {
             let host = trial.host();
             let is_cause = host.tolerated.iter().any(|broken| broken.name() == check);
             host.finding.clone().filter(|finding| is_cause && finding.check == Check::Property)
         };
+
         let search = |examinee: Examinee| {
             let examinee = Examinee { tolerance: Tolerance::Errors, ..examinee };
             let mut seeds = (0..COST_STORMS).take_while(|seed| {
@@ -328,7 +339,7 @@ impl<'a> Suite<'a> {
         self.with_guest(stage, search).ok()?
     }
 
-    /// Plays a run from where the last one ended, or else from its start.
+    /// Advances a live run. It continues the previous one if possible, and otherwise replays from the start.
     pub(crate) fn watch(&self, watch: &Watch) -> Result<Watched, Box<Failure>> {
         self.with_program(|guest| {
             let examinee =
@@ -339,7 +350,7 @@ impl<'a> Suite<'a> {
         })
     }
 
-    /// Tells one server from another, by what it does in a few storms.
+    /// Returns a fingerprint of the server's behaviour in a few fault runs.
     ///
     /// # Errors
     /// When the program does not say hello.
@@ -352,7 +363,7 @@ impl<'a> Suite<'a> {
         Ok(digest)
     }
 
-    /// One storm of a campaign. With `shrinks`, a failure is made short.
+    /// Plays the fault run of one seed. With `shrinks`, a failing run is minimised.
     pub fn storm(&self, seed: u64, shrinks: bool) -> Outcome {
         let mut tally = OutcomeBuilder::default();
         tally.outcome.storms = 1;
@@ -371,18 +382,20 @@ fn seeds(seed: u64, count: u64) -> Range<u64> {
     seed * count..(seed + 1) * count
 }
 
-/// The first step in which two plays of the same test differ.
+/// Reports the first step in which two runs of the same test differ.
 fn difference(first: &Trial, second: &Trial) -> Option<Finding> {
     let (first, second) = (first.host(), second.host());
     let naming = first.hello.naming;
     let same = first.answers.0.iter().zip(&second.answers.0).take_while(|(one, other)| one == other).count();
     let event = first.answers.0.get(same).or(second.answers.0.get(same))?.event;
+
     let [one, other] = [&first, &second].map(|host| host.turns.iter().find(|turn| turn.event == event));
     let [this, that] = [one, other].map(|turn| match turn.map(|turn| &turn.step) {
         Some(Some(step)) => in_a_row(script::outcome(step, true, naming)).format_with(&naming),
         Some(None) => say!("verdict-step-fails").into(),
         None => say!("verdict-step-nothing").into(),
     });
+
     let one = one.or(other)?;
     let sentence = format!(
         "{}\n  {}\n  {}\n{}",

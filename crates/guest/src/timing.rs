@@ -1,19 +1,22 @@
-//! A guest's time scale. The tests are written for the paper's, and are stretched to fit.
+//! Scales the tests' times, which are written for the paper's election timeouts, to those of the server under
+//! test.
 
 use crate::raft::TimerRange;
 use crate::sim::{Action, Link, Options};
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };
-/// The tests follow election timeouts within these bounds.
+/// The range of election timeouts to which the tests can be scaled.
 pub const FOLLOWED: TimerRange = TimerRange { min_us: 5000, max_us: 10_000_000 };
 
+/// The range of election timeouts of the server under test, to which all times are scaled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timing {
     pub shortest_us: u64,
-    /// At least twice the shortest, so that our own servers can use the same range.
+    /// The longest election timeout. It is at least twice the shortest, so that built-in servers can use the
+    /// same range.
     pub longest_us: u64,
-    /// Whether it keeps its election timeout to itself, as by polling a deadline or counting ticks.
+    /// Whether the server polls a deadline or counts ticks, instead of setting the `election` timer.
     pub polls: bool,
 }
 
@@ -25,12 +28,12 @@ impl Timing {
         Timing { shortest_us, longest_us: election.max_us.clamp(2 * shortest_us, FOLLOWED.max_us), polls }
     }
 
-    /// Stretches a time that has to stay well below every election timeout, such as a latency.
+    /// Scales a time that has to stay well below every election timeout, such as a latency.
     pub fn short(self, us: u64) -> u64 {
         (us * self.shortest_us).div_ceil(PAPER.min_us)
     }
 
-    /// Stretches a time in which elections have to happen.
+    /// Scales a time that has to be long enough for elections.
     pub fn long(self, us: u64) -> u64 {
         us * self.longest_us / PAPER.max_us
     }
@@ -43,7 +46,7 @@ impl Timing {
         Link { latency: self.short_range(link.latency), ..link }
     }
 
-    /// Fits an action for the paper's time scale to the guest's.
+    /// Scales the latencies and timeouts in an action.
     pub fn action(self, action: Action) -> Action {
         match action {
             Action::SetLink { from, to, link } => Action::SetLink { from, to, link: self.link(link) },

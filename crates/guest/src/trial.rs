@@ -1,4 +1,5 @@
-//! One run with guests: a world, Raft's properties, and the host. It ends at the first finding.
+//! One test run: a simulated cluster with servers under test, and the checker of Raft's properties. It ends
+//! at the first fatal finding.
 
 use crate::check::Checker;
 use crate::checks::{Check, Kind};
@@ -17,6 +18,7 @@ use crate::timing::Timing;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
 
+/// A simulated cluster with servers under test, and the actions applied to it so far.
 pub struct Trial<H = Host> {
     pub world: World,
     watcher: Watcher<H>,
@@ -57,7 +59,7 @@ impl<H: GuestHost> Audience for Watcher<H> {
     }
 }
 
-/// Servers with empty disks.
+/// Returns the state of a new cluster: followers in term 0 with empty logs.
 pub fn empty(servers: u8) -> Vec<Shorthand> {
     let follower = |server| Shorthand {
         server,
@@ -71,7 +73,8 @@ pub fn empty(servers: u8) -> Vec<Shorthand> {
 }
 
 impl Trial {
-    /// A cluster in this state, whose servers on `seats` are guests that start from their disks.
+    /// Starts a cluster in the state `start`. The servers in `seats` run the code under test, and boot from
+    /// their disks.
     pub fn new(
         examinee: Examinee,
         setup: &Setup,
@@ -84,11 +87,12 @@ impl Trial {
         for state in start.iter_mut().filter(|state| seats.contains(state.server)) {
             (state.role, state.commit) = (None, Default::default());
         }
+
         let world = World::in_state(setup, &start).expect("tests have 1 to 7 servers");
         Trial::begin(Host::new(examinee, start.len() as u8, committed), world, start, seats, is_manual)
     }
 
-    /// Whether a guest has acted on an election timeout in the last event.
+    /// Whether a server under test acted on an election timeout in the last event.
     pub fn has_timed_out(&self) -> bool {
         let is_last = |turn: &&Turn| turn.event.0 + 1 == self.world.events();
         self.host()
@@ -101,7 +105,7 @@ impl Trial {
 }
 
 impl<H: GuestHost> Trial<H> {
-    /// Starts the guests on `seats`, in the world of that start.
+    /// Connects the servers in `seats` to `host`, and boots them. `world` must be in the state `start`.
     pub fn begin(
         host: H,
         mut world: World,
@@ -113,6 +117,7 @@ impl<H: GuestHost> Trial<H> {
         world.seat(seats, Arc::clone(&host) as _);
         let watcher = Watcher { checker: Checker::new(&world), host };
         let mut trial = Trial { world, watcher, start, actions: Vec::new() };
+
         if is_manual {
             trial.act(Action::Manual { on: true });
         }
@@ -134,7 +139,7 @@ impl<H: GuestHost> Trial<H> {
         &self.world.servers()[id.slot()]
     }
 
-    /// Ends the run, unless it has ended already.
+    /// Records a failed check, which normally ends the run.
     pub fn fail(&mut self, kind: Kind, check: Check, server: impl Into<Option<ServerId>>, sentence: Arg) {
         self.host().record(Finding { kind, ..Finding::new(check, server, sentence) });
     }
@@ -143,20 +148,22 @@ impl<H: GuestHost> Trial<H> {
         self.host().timing()
     }
 
-    /// Whether the action did something.
+    /// Applies and records an action. Returns false if it is not possible, or the run is over.
     pub fn act(&mut self, action: Action) -> bool {
         if self.is_over() || self.world.check(&action).is_err() {
             return false;
         }
+
         let when = moment(&self.world);
         let _ = self.world.act(&action, &mut Anyone::of(&mut self.watcher, &mut Vec::new()));
         self.actions.push(Stamped { when, action });
-        // In manual mode, only our servers' disks work by themselves.
+        // Complete the built-in servers' disk writes, the only events that happen by themselves in manual
+        // mode.
         while self.world.is_manual() && self.step(u64::MAX) {}
         true
     }
 
-    /// Goes on to a recorded action and does it, as a replay does.
+    /// Advances to the time of a recorded action, and applies it.
     pub fn replay(&mut self, stamped: &Stamped) {
         let Stamp { at_us, k } = stamped.when;
         while self.step_before(at_us, k) {}
@@ -167,7 +174,7 @@ impl<H: GuestHost> Trial<H> {
         }
     }
 
-    /// Lets the next thing happen, if it happens by then.
+    /// Runs the next event if it is due by `until_us`. Returns whether there was one.
     pub fn step(&mut self, until_us: u64) -> bool {
         self.step_before(until_us, u32::MAX)
     }
@@ -177,7 +184,7 @@ impl<H: GuestHost> Trial<H> {
             && self.world.step_before(at_us, k, &mut Anyone::of(&mut self.watcher, &mut Vec::new())).is_some()
     }
 
-    /// Lets time pass until the condition holds, but no longer than this. Whether it holds.
+    /// Advances until the condition holds, for at most `for_us`. Returns whether it holds.
     pub fn wait(&mut self, for_us: u64, mut holds: impl FnMut(&Trial<H>) -> bool) -> bool {
         let until_us = self.world.now_us() + for_us;
         while !holds(self) {
@@ -195,14 +202,16 @@ impl<H: GuestHost> Trial<H> {
         self.wait(for_us, |_| false);
     }
 
-    /// Actions of one instant follow each other at once, so the time alone says when to replay each.
+    /// Advances to `at_us`, if that is in the future. So no event runs between actions of one instant, and
+    /// their time is enough to replay them.
     pub fn pass_to(&mut self, at_us: u64) {
         if at_us > self.world.now_us() {
             self.pass(at_us - self.world.now_us());
         }
     }
 
-    /// The run with the guests' answers. Time stands still at its end, since no further answer is known.
+    /// Returns the recording, with the answers of the servers under test. It ends in manual mode, since no
+    /// further answers are known.
     pub fn recording(&self) -> Recording {
         let shorthand: Vec<String> = self.start.iter().map(Shorthand::to_string).collect();
         let start = self.host().answers().start_in(&self.world, &shorthand.join(" / "));

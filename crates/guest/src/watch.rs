@@ -1,4 +1,5 @@
-//! A run that a learner steers on the page. The guests play it ahead of the page, and nothing is judged.
+//! A live run of a learner's code, which the learner steers on the page. The sandbox simulates ahead of the
+//! page, and broken rules do not end the run.
 
 use crate::checks::Stage;
 use crate::failure::Verdict;
@@ -9,38 +10,40 @@ use crate::timeline::{Recording, Stamp, Stamped, moment};
 use crate::trial::{Trial, empty};
 use serde::{Deserialize, Serialize};
 
-/// An action plays the whole run again, which takes some seconds at this length in Python.
+/// The most steps in a live run. Each action replays the whole run, which takes some seconds at this length
+/// in Python.
 pub const WATCHED_STEPS_MAX: usize = 30_000;
-/// How many steps' printed text is passed on.
+/// The most steps whose printed output is sent to the page.
 const PRINTED_STEPS_MAX: usize = 5000;
 
-/// A run, and how far it is to be played.
+/// A request to simulate a run with a learner's code up to a given time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Watch {
-    /// Its setup.
+    /// The cluster's size, seed and options.
     pub setup: Setup,
-    /// The servers that are guests.
+    /// The servers that run the learner's code.
     pub seats: ServerSet,
-    /// Whether the guests have to save by themselves.
+    /// Whether the learner's code must persist its own state, which early stages do for it.
     pub saves: bool,
-    /// All actions. The first ones start the guests, and may be left out if there are no others.
+    /// All actions of the run. The first ones boot the learner's servers, and may be omitted if there are no
+    /// others.
     pub actions: Vec<Stamped>,
-    /// Until when it is played.
+    /// The simulated time to advance to.
     pub until_us: u64,
 }
 
-/// What the guests did in it.
+/// The result of simulating a run with a learner's code.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Watched {
-    /// The run with their answers, and with its end at the last action.
+    /// The recording with the answers of the learner's servers. It ends at the last action.
     pub recording: Recording,
-    /// For how many events the answers hold.
+    /// The number of events that the recorded answers cover.
     pub events: u64,
-    /// What they printed, by event.
+    /// The servers' printed output, by event number.
     pub printed: Vec<(u64, String)>,
-    /// Why the guests can't go on after these events, if a handler failed.
+    /// The error that ended the run, if a handler failed.
     pub error: Option<String>,
-    /// The line at which it failed.
+    /// The source line at which a handler failed.
     pub line: Option<u64>,
     /// Whether the run has reached its limit of steps.
     pub is_full: bool,
@@ -58,7 +61,7 @@ impl Watch {
         trial
     }
 
-    /// Whether the trial is a beginning of this run.
+    /// Whether `trial` is a prefix of the requested run, and so can be continued.
     pub(crate) fn continues(&self, trial: &Trial) -> bool {
         let is_ahead = |rest: &[Stamped]| rest.first().is_none_or(|next| next.when >= moment(&trial.world));
         (trial.world.setup(), trial.world.guest_seats()) == (&self.setup, self.seats)
@@ -71,9 +74,11 @@ impl Watch {
             trial.replay(stamped);
         }
         while has_room(trial) && trial.step(self.until_us) {}
+
         let end = trial.actions.last().map_or(Stamp::default(), |last| last.when);
         let (is_full, actions) = (!has_room(trial), trial.actions.clone());
         let recording = Recording { actions, end, ..trial.recording() };
+
         let host = trial.host();
         let printed = host.turns.iter().filter(|turn| !turn.printed.is_empty()).take(PRINTED_STEPS_MAX);
         Watched {

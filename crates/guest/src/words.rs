@@ -1,10 +1,12 @@
-//! How verdicts use the message catalogue (`static/words/en/verdicts.ftl`).
+//! Helpers that build the text of test reports from the messages in `static/words/en/verdicts.ftl`.
 //!
-//! A [`Said`] is cheap to build, but writing it takes a lock and a search. So it becomes text only for a finding.
+//! A [`Said`] is cheap to build, but formatting it takes a lock and a search. So it is formatted only for a
+//! finding.
 
 use crate::i18n::{Arg, Said};
 
-/// The catalogue's `say!`, but with numbers as a program prints them, since a learner compares the two.
+/// Like the usual `say!`, but without thousands separators, so that numbers look as in the learner's own
+/// output.
 macro_rules! say {
     ($($message:tt)+) => { $crate::words::ungrouped($crate::i18n::say!($($message)+)) };
 }
@@ -27,7 +29,8 @@ pub fn in_braces(items: impl Iterator<Item = Arg>) -> Arg {
     concat_text!("{", items.unwrap_or_else(|| "".into()), "}")
 }
 
-/// The message with 1234 in place of 1,234. A number still selects a variant such as `[0]`, but no plural.
+/// Makes a message show 1234 instead of 1,234. A number then still selects a variant such as `[0]`, but no
+/// plural.
 pub fn ungrouped(said: Said) -> Said {
     let mut plain = Said::new(said.name());
     for (name, arg) in said.args() {
@@ -36,12 +39,12 @@ pub fn ungrouped(said: Said) -> Said {
     plain
 }
 
-/// A finding, and a second sentence that helps to find its cause.
+/// Appends to a finding's text a sentence that helps to find its cause.
 pub fn with_hint(finding: Said, hint: Said) -> Said {
     say!("verdict-with-hint", finding, hint)
 }
 
-/// Clauses with commas between them.
+/// Joins clauses with the current language's comma.
 pub fn in_a_row(clauses: Vec<Arg>) -> Arg {
     clauses
         .into_iter()

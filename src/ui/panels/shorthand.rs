@@ -1,4 +1,5 @@
-//! A whole state in shorthand: to copy, to type, to paste; and whether a run leads to it.
+//! The panel that shows the cluster's state in shorthand notation, opens a typed or pasted state, and says
+//! whether Raft can reach it.
 
 mod sheet;
 mod source;
@@ -27,12 +28,12 @@ use sheet::AnswerSheet;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
-/// The longest state that is taken, in bytes.
+/// The longest accepted text of a state, in bytes.
 const STATE_MAX: usize = 4000;
-/// The most reasons that are shown.
+/// The most reasons that are shown for why a state is unreachable.
 const REASONS_MAX: usize = 5;
 
-/// A state that can be opened.
+/// Parses a typed state, unless the text is too long.
 fn read(text: &str) -> Result<Pattern, String> {
     if text.len() > STATE_MAX {
         return Err(say!("panel-state-long", bytes = text.len(), most = STATE_MAX).into());
@@ -40,7 +41,8 @@ fn read(text: &str) -> Result<Pattern, String> {
     Pattern::parse(text)
 }
 
-/// What speaks against a state at first sight, whatever is chosen for what was left out. The sheet has the last word.
+/// Returns the reasons that a quick check finds for why Raft can't reach a typed state. The answer sheet
+/// checks more thoroughly.
 fn objections(text: &str) -> Vec<String> {
     Pattern::parse_lenient(text).as_ref().map(objections_to).unwrap_or_default()
 }
@@ -49,10 +51,11 @@ fn objections_to(pattern: &Pattern) -> Vec<String> {
     pattern.objections_at_any_size().iter().map(|why| pattern.describe_objection(why)).collect()
 }
 
-/// Opens a state as the start of a new run, with the setup of this one, and says what there is to say of it. Time stands still:
-/// a state is to be looked at first.
+/// Starts a new run in a typed state, with the current run's setup, and returns a sentence on whether Raft
+/// can reach that state. The run is paused, so that the user can inspect it first.
 fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Result<String, String> {
     let pattern = pattern.map_err(|why| say!("panel-state-unreadable", why).to_string())?;
+
     let mut setup = tank.recording().setup;
     setup.servers = pattern.servers.len() as u8;
     setup.options = tank.options();
@@ -60,6 +63,7 @@ fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Res
     if tank.open_as(RunAuthor::Person, || begin::begin(tank, &setup, Start::State(start))) {
         tank.pause();
     }
+
     let verdict = match objections_to(&pattern).split_first() {
         None => say!("panel-state-possible"),
         Some((first, rest)) => say!("panel-state-impossible", why = first.as_str(), more = rest.len()),
@@ -67,7 +71,7 @@ fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Res
     Ok(verdict.into())
 }
 
-/// Opens a state in shorthand, and gives a verdict on it. Unlike a pasted text, that needs no code of the tools.
+/// Starts a run in a state given in shorthand notation, and returns a sentence on whether Raft can reach it.
 ///
 /// # Errors
 /// A sentence that says why it is no state.
@@ -82,7 +86,7 @@ fn open_pasted(tank: &Tank, text: &str) -> Result<String, String> {
     begin_at(tank, pattern, start)
 }
 
-/// Why no run of Raft leads to a state, if that is known.
+/// Draws the known reasons why Raft can't reach a typed state.
 pub fn reasons(text: &str) -> Html {
     let objections = objections(text);
     if objections.is_empty() {
@@ -112,7 +116,7 @@ pub fn close_state_note(tank: &Tank) {
     tank.store::<ClosedNote>().update(|note| note.0 = source::starting_state(tank));
 }
 
-/// What there is to say of the state that the run begins with, until it is closed.
+/// A dismissible note on whether Raft can reach the run's initial state.
 #[component]
 pub fn StartState() -> Html {
     let tank = use_tank();
@@ -120,11 +124,13 @@ pub fn StartState() -> Html {
     let has_sheet = *use_view(source::is_untouched);
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = objections(&text);
+
     let close = move |_: MouseEvent| close_state_note(&tank);
     let way = match objections.is_empty() {
         true => html! { <Way state={text.clone()} /> },
         false => html! { <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p> },
     };
+
     html! {
         <section class={classes!("panel", "start-state", (!objections.is_empty()).then_some("impossible"))} aria-label={say!("panel-start-state").to_string()} data-possible={objections.is_empty().to_string()}>
             if has_sheet {
@@ -144,7 +150,7 @@ struct WayProps {
     state: String,
 }
 
-/// Looks for a run that leads to a state, and shows it.
+/// A button that searches for a run to the given state, and the search's result.
 #[component]
 fn Way(props: &WayProps) -> Html {
     let tank = use_tank();
@@ -154,12 +160,14 @@ fn Way(props: &WayProps) -> Html {
         |job: &Job| matches!(job, Job::Search(wanted) if wanted.state.as_ref() == Some(&props.state));
     let task = (*task).as_ref().filter(|task| is_mine(&task.job));
     let busy = task.is_some_and(|task| task.result.is_none());
+
     let state = props.state.clone();
     let onclick = clone!([tank, trouble], move |_: MouseEvent| match Wanted::state(&state) {
         Ok(wanted) => desk::start(&tank, Job::Search(wanted)),
         Err(why) => trouble.set(say!("panel-state-no-search", why).into()),
     });
     let cancel = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
+
     html! {
         <div class="state-way">
             <div class="group">
@@ -175,7 +183,7 @@ fn Way(props: &WayProps) -> Html {
     }
 }
 
-/// The state at the moment in shorthand, and a field to type another one.
+/// Shows the current state in shorthand notation, and a field for typing another one.
 #[component]
 pub fn Shorthand() -> Html {
     let tank = use_tank();
@@ -183,6 +191,7 @@ pub fn Shorthand() -> Html {
     let typed = use_state(String::new);
     let said = use_state(String::new);
     let field = use_node_ref();
+
     let copy =
         copy_field(&field, Callback::from(clone!([said], move |outcome: Said| said.set(outcome.into()))));
     let oninput = clone!([typed, said], move |event: InputEvent| {
@@ -199,9 +208,11 @@ pub fn Shorthand() -> Html {
             submit();
         }
     };
-    // A server that cannot exist is among the reasons.
+
+    // An impossible server is already listed among the objections, so it is not shown as a parse error too.
     let wrong =
         (!typed.trim().is_empty() && objections(&typed).is_empty()).then(|| read(&typed).err()).flatten();
+
     html! {
         <div class="shorthand">
             <h3 id="shorthand-now">{ say!("panel-state").into_html() }</h3>
@@ -243,6 +254,7 @@ fn paste(page: &Page, event: &ClipboardEvent) {
     if is_typing {
         return;
     }
+
     if is_link(&text) {
         let tank = page.enter_explore();
         if address::open_link(&tank, &text) {
@@ -257,7 +269,7 @@ fn paste_state(page: &Page, text: &str) {
     if !looks_like_state(text) {
         return;
     }
-    // A text that opens nothing is no reason to leave the screen.
+    // Stay on the current screen if the text is invalid.
     let tank = if read(text).is_ok() { page.enter_explore() } else { page.tank() };
     match open_pasted(&tank, text) {
         Ok(verdict) => tank.notify(Tone::Note, verdict),
@@ -265,7 +277,7 @@ fn paste_state(page: &Page, text: &str) {
     }
 }
 
-/// Whether somebody who pastes that means a state, be it well written or not.
+/// Whether pasted text is probably meant as a cluster state, even if it has errors.
 fn looks_like_state(text: &str) -> bool {
     let text = text.trim();
     let has_logs = |pattern: Pattern| pattern.servers.len() > 1 && pattern.highest_term().0 > 0;

@@ -1,4 +1,4 @@
-//! Test files that Node runs, and the phase of the npm package.
+//! Runs test files with Node, including those of the npm package.
 
 use super::tally::{Tally, node_result};
 use super::{Selection, Tier, find_prebuilt, rust};
@@ -12,23 +12,24 @@ use std::time::Instant;
 
 /// A file of tests that runs longer than this, in milliseconds, is taken to hang. It fails, and the other files still run.
 const FILE_LIMIT_MS: u32 = 15 * 60 * 1000;
-/// The same in `--long`, where some files build the project from nothing.
+/// The time limit for a test file under `--long`, where some files build the project from scratch.
 const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 
 /// How many files run at a time. Tests mostly compute; on two cores, the third file fills the waits for frames.
 const WORKERS: usize = 3;
 
-/// The variables that tell a test file what it tests.
+/// The environment variables that tell a test file which builds to test.
 pub type Environment = Vec<(&'static str, OsString)>;
 
-/// The package in Node and in a browser, its types, the frozen clients of releases, and the JavaScript linter.
+/// Tests the npm package in Node and in a browser, its types, the frozen clients of releases, and the
+/// JavaScript linter.
 pub fn package(selection: Selection) -> Outcome<Tally> {
     let files = selected(selection, [files("tests/npm")?, files("tests/lint")?].concat());
     if files.is_empty() {
         return Ok(Tally::default());
     }
     setup::python()?;
-    // Its test in a browser needs what those of the page need.
+    // The package's browser test uses the dependencies of the page's tests.
     ["tests/page", "tests/npm", "tools/lint"].into_iter().try_for_each(setup::node_modules)?;
     let package =
         find_prebuilt("WAVETANK_PACKAGE").unwrap_or_else(|| npm::build(&selection.build_site()?))?;
@@ -96,7 +97,7 @@ fn run_file(selection: Selection, file: &Path, environment: &Environment) -> Out
     Ok(tally)
 }
 
-/// A text as a regular expression that matches it literally.
+/// Escapes a text for literal matching in a regular expression.
 fn literally(text: &str) -> String {
     let special = |letter: char| !letter.is_alphanumeric() && letter.is_ascii() && letter != ' ';
     text.chars().flat_map(|letter| special(letter).then_some('\\').into_iter().chain([letter])).collect()

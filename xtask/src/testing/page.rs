@@ -1,4 +1,4 @@
-//! The phases that drive the page in a browser.
+//! The test phases that drive the page in a browser.
 
 use super::node::{self, Environment};
 use super::tally::Tally;
@@ -8,26 +8,26 @@ use crate::tools::{self, Tool};
 use crate::{browser, setup, trunk};
 use std::path::PathBuf;
 
-/// Programs that make books, from conda-forge.
+/// The book generators, from conda-forge, in which embedding a run is tested.
 const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
 
-/// One short journey through the development page, which `cargo xtask serve` shows.
+/// Runs one short end-to-end test of the development page, which `cargo xtask serve` shows.
 pub fn journeys(selection: Selection) -> Outcome<Tally> {
     let files = vec!["tests/page/journeys/cluster.test.mjs".into()];
     run(selection, files, || environment(trunk::build_development()?))
 }
 
-/// Every test of the page.
+/// Runs all browser tests of the page, or one shard of them.
 pub fn all(selection: Selection) -> Outcome<Tally> {
     let (index, count) = selection.shard;
     let files = [node::files("tests/page")?, node::files("tests/page/journeys")?].concat();
     run(selection, files.into_iter().skip(index).step_by(count).collect(), || {
         let mut environment = environment(selection.build_site()?)?;
         browser::others();
-        // The later value wins, and CI may only just have installed this browser.
+        // Override the earlier `CHROME`, since CI may only just have installed the headless shell.
         environment.push(("CHROME", browser::for_page_tests()?.into()));
         if selection.tier == Tier::Long {
-            // Books with runs in them; without these programs their tests are skipped.
+            // The tests of runs embedded in books are skipped if these programs can't be installed.
             match setup::conda("books", &BOOKS) {
                 Ok(folder) => environment.push(("WAVETANK_BOOKS", folder.into())),
                 Err(why) => println!("xtask: {why}"),
@@ -37,7 +37,7 @@ pub fn all(selection: Selection) -> Outcome<Tally> {
     })
 }
 
-/// `trunk serve` in a fresh checkout.
+/// Tests `trunk serve` in a fresh checkout.
 pub fn trunk(selection: Selection) -> Outcome<Tally> {
     run(selection, vec!["tests/page/builds/trunk.test.mjs".into()], || {
         setup::node_modules("tests/page")?;

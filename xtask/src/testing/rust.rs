@@ -9,17 +9,18 @@ use crate::{engines, project, setup};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// The same for every native build of the tests, so that no crate is built again with other features.
+/// Cargo's arguments for every native test build. They never vary, so that no crate is rebuilt with other
+/// features.
 const NATIVE: [&str; 3] = ["--workspace", "--features", "cli,page"];
 
 /// The packages whose tests take long to compile or to run: one that uses the engine, and one that doesn't.
 const STORMS: &str = "storms";
 const STANDALONE: &str = "figure2";
 
-/// Elsewhere, such tests have this in their path.
+/// In the other packages, slow tests have this in their module path.
 const SLOW_MODULE: &str = "slow::";
 
-/// The engine, the command line, and the parts of the page that need no browser.
+/// Runs the quick native tests: the engine, the command line, and the parts of the page that need no browser.
 pub fn native(selection: Selection) -> Outcome<Tally> {
     let mut test = prepare_native(selection)?;
     test.args(select_quick_packages()).args(selection.filter).args(["--", "--skip", SLOW_MODULE]);
@@ -45,7 +46,7 @@ pub fn slow(selection: Selection) -> Outcome<Tally> {
     Ok([rust?, go_kit(selection)?].into_iter().sum())
 }
 
-/// The Go kit's own tests, which count as one.
+/// Runs the tests of the Go module, and counts them as one test.
 fn go_kit(selection: Selection) -> Outcome<Tally> {
     if selection.filter.is_some_and(|filter| !setup::GO_KIT.contains(filter)) {
         return Ok(Tally::default());
@@ -61,7 +62,7 @@ fn prepare_native(selection: Selection) -> Outcome<Command> {
     let mut test = cargo();
     test.args(["test", "--no-fail-fast"]);
     if selection.tier == Tier::Long {
-        // With so many seeds, optimising the tests themselves pays.
+        // The long tier runs so many seeds that optimising the test code pays off.
         test.args(["--config", "profile.dev.opt-level=1"]);
     }
     selection.announce(&mut test);
@@ -90,7 +91,7 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", &browser.driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?)
-        // Seconds; the default of 20 is short of hundreds of seeds on a slow machine.
+        // In seconds. The default of 20 is too short for hundreds of seeds on a slow machine.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
     run_rust(&mut test, selection.times)
 }
@@ -98,7 +99,7 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
 /// Tells chromedriver which browser to open, and how.
 fn capabilities(browser: &Browser) -> Outcome<PathBuf> {
     let file = project::target().join("xtask").join("webdriver.json");
-    // Quoted as Rust quotes, which for paths is as JSON does.
+    // For paths, Rust's `{:?}` quoting is valid JSON.
     let text = format!(
         r#"{{ "goog:chromeOptions": {{ "binary": {:?}, "args": ["disable-gpu", "no-first-run", "disable-background-networking"] }} }}"#,
         browser.chrome.display().to_string()
@@ -106,7 +107,8 @@ fn capabilities(browser: &Browser) -> Outcome<PathBuf> {
     project::write(&file, &text).map(|()| file)
 }
 
-/// Compares the core, the search and the judge of histories with other programs, and runs campaigns by job engines.
+/// Compares the protocol, the search and the linearizability checker with other programs, and tests the
+/// examples of distributed fuzzing.
 pub fn peers(selection: Selection) -> Outcome<Tally> {
     let wanted = |name: &&str| selection.filter.is_none_or(|filter| name.contains(filter));
     let run = |name: &str| match name {
@@ -118,7 +120,7 @@ pub fn peers(selection: Selection) -> Outcome<Tally> {
     Ok(names.into_iter().filter(wanted).map(run).map(Tally::or_failure).sum())
 }
 
-/// Runs `wavetank test` on other people's Raft.
+/// Runs `wavetank test` on third-party Raft libraries.
 fn guests(selection: Selection) -> Outcome<Tally> {
     setup::node_modules("peers/guests/liferaft")?;
     let adapters = ["--manifest-path", "peers/guests/Cargo.toml", "--target-dir", "peers/guests/target"];

@@ -1,4 +1,4 @@
-//! Lists where the time of a phase went.
+//! Lists the slowest test files of a phase.
 
 use crate::run::lasted;
 use std::cmp::Reverse;

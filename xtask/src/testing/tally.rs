@@ -16,12 +16,12 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// One test.
+    /// Returns the counts for a single test.
     pub fn of(passed: bool) -> Tally {
         Tally { passed: passed.into(), failed: (!passed).into(), skipped: 0 }
     }
 
-    /// What could not run has failed, and must show in the sum.
+    /// Prints an error that kept tests from running, and counts it as one failed test.
     pub fn or_failure(outcome: Outcome<Tally>) -> Tally {
         outcome.unwrap_or_else(|sentence| {
             eprintln!("xtask: {sentence}");
@@ -75,13 +75,13 @@ pub fn run_rust(tests: &mut Command, times: &FileTimes) -> Outcome<Tally> {
     Ok(sum.with_status(succeeded))
 }
 
-/// The test program that cargo starts with this line.
+/// Returns the name of the test program, if this line of cargo's output announces one.
 fn read_program(line: &str) -> Option<&str> {
     line.strip_prefix("     Running ").or_else(|| line.starts_with("   Doc-tests ").then(|| line.trim()))
 }
 
-/// The line with which Rust's harness and wasm-bindgen's end:
-/// `test result: ok. 3 passed; 0 failed; 0 ignored; …`.
+/// Parses the summary line of Rust's or wasm-bindgen's test harness: `test result: ok. 3 passed; 0 failed; 0
+/// ignored; …`.
 fn rust_result(line: &str) -> Option<Tally> {
     let counts = line.trim().strip_prefix("test result: ")?.split_once(". ")?.1;
     let count =
@@ -89,7 +89,7 @@ fn rust_result(line: &str) -> Option<Tally> {
     Some(Tally { passed: count("passed")?, failed: count("failed")?, skipped: count("ignored")? })
 }
 
-/// The lines with which Node's runner ends: `ℹ pass 3`, `ℹ fail 0`, `ℹ skipped 0`.
+/// Parses a summary line of Node's test runner: `ℹ pass 3`, `ℹ fail 0` or `ℹ skipped 0`.
 pub fn node_result(line: &str) -> Option<Tally> {
     let mut words = line.strip_prefix('ℹ')?.split_whitespace();
     let (what, number) = (words.next()?, words.next()?.parse().ok()?);

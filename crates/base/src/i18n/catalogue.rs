@@ -1,4 +1,9 @@
-//! The catalogues of English and of the page's language, and how a message becomes text.
+//! Holds the message catalogues of English and of the current language, and formats their messages.
+//!
+//! This is our own reader for a subset of Fluent. It stays because a caller's [`NameStyle`] spells terms for
+//! a single message, and capitalises an argument that begins a sentence. `fluent-bundle` fixes the terms for
+//! a whole bundle, and formats an argument without knowing its position. A test in `tests/locale` compares
+//! the two readers on every message.
 
 use super::name_style::NameStyle;
 use super::numbers;
@@ -8,18 +13,18 @@ use std::sync::{PoisonError, RwLock};
 
 /// The messages of a language, by name.
 struct Catalogue {
-    /// The files, one after the other.
+    /// The language's Fluent files, concatenated.
     text: String,
-    /// Where in the text each message has its name and its pattern, in the order of names.
+    /// The byte ranges in `text` of each message's name and pattern, sorted by name.
     places: Vec<(Range<usize>, Range<usize>)>,
 }
 
-/// All that is known.
+/// The catalogues that this process has loaded.
 struct Known {
     english: Catalogue,
-    /// The language that is spoken; empty for English.
+    /// The catalogue of the current language; empty for English.
     spoken: Catalogue,
-    /// Where more English comes from when a message is missing.
+    /// Supplies more English messages when one is missing.
     source: Option<fn() -> Option<String>>,
 }
 
@@ -27,13 +32,13 @@ const EMPTY: Catalogue = Catalogue { text: String::new(), places: Vec::new() };
 
 static KNOWN: RwLock<Known> = RwLock::new(Known { english: EMPTY, spoken: EMPTY, source: None });
 
-/// Adds English messages. Of two with one name the newer counts.
+/// Adds the messages of a Fluent file to the English catalogue, replacing any of the same name.
 pub fn add(file: &str) {
     change(|known| known.english.add(file));
 }
 
-/// Speaks the language of this catalogue from now on. A message that it lacks is said in English, and with an empty catalogue all
-/// are.
+/// Switches to the language of this Fluent catalogue. Missing messages fall back to English, so an empty
+/// catalogue selects English.
 pub fn speak(catalogue: &str) {
     change(|known| {
         known.spoken = EMPTY;
@@ -41,25 +46,25 @@ pub fn speak(catalogue: &str) {
     });
 }
 
-/// The catalogue of the language that is spoken, for [`speak`] elsewhere; empty for English.
+/// Returns the current language's catalogue, which a worker can pass to [`speak`]. It is empty for English.
 #[must_use]
 pub fn spoken() -> String {
     within(|known| known.spoken.text.clone())
 }
 
-/// Says where more messages come from when one is missing.
+/// Registers a function that supplies more English messages when one is missing.
 pub fn source(more: fn() -> Option<String>) {
     change(|known| known.source = Some(more));
 }
 
-/// Adds the messages that the [`source`] has by now.
+/// Adds any messages that the function registered with [`source`] returns now.
 pub fn take_more() {
     if let Some(more) = within(|known| known.source).and_then(|source| source()) {
         add(&more);
     }
 }
 
-/// The names of all messages that are known, in order.
+/// Returns the sorted names of all loaded English messages and terms.
 #[must_use]
 pub fn names() -> Vec<String> {
     within(|known| {
@@ -77,7 +82,7 @@ fn change(change: impl FnOnce(&mut Known)) {
     change(&mut KNOWN.write().unwrap_or_else(PoisonError::into_inner));
 }
 
-/// Looks at what is known, which has the English that the program brings along.
+/// Calls `look` with the catalogues. The first call loads the built-in English.
 fn within<T>(look: impl FnOnce(&Known) -> T) -> T {
     #[cfg(not(feature = "external-catalog"))]
     {
@@ -92,8 +97,9 @@ impl Catalogue {
         let start = self.text.len();
         self.text.push_str(file);
         self.text.push('\n');
+
         let mut found = messages(&self.text[start..], start);
-        // Later ones first: of equal names the first stays.
+        // Put newer messages first, since `dedup_by` keeps the first of each name.
         found.reverse();
         found.append(&mut self.places);
         let text = &self.text;
@@ -108,8 +114,8 @@ impl Catalogue {
     }
 }
 
-/// The messages of a file, as places of name and pattern, counted from `start`. A message begins at the beginning of a line; its
-/// further lines are indented, or close what it has opened.
+/// Returns the byte ranges of each message's name and pattern, offset by `start`. A message or term begins in
+/// the first column, and continues on lines that begin with a space or a closing brace.
 fn messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
     let mut found: Vec<(Range<usize>, Range<usize>)> = Vec::new();
     let mut at = start;
@@ -218,7 +224,8 @@ impl<'a> MessageFormatter<'a> {
     }
 }
 
-/// Where the brace closes that opened before `text`. A literal, which stands alone between its braces, may hold braces.
+/// Returns the position of the brace that closes the one just before `text`. Braces in string literals are
+/// skipped.
 fn end_of(text: &str) -> usize {
     let mut depth = 0;
     let (mut begins, mut literal) = (true, false);
@@ -243,7 +250,8 @@ fn argument_of<'a>(name: &str, said: &'a Said) -> Option<&'a Arg> {
     said.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
 }
 
-/// The variant for an argument: by its text, for a number also by its plural, else the one with a star.
+/// Selects the variant that equals the argument, or else that of a number's plural category, or else the
+/// default.
 fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
     let key = match argument {
         Some(Arg::Number(number)) => number.to_string(),
@@ -255,6 +263,7 @@ fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
         Some(Arg::Number(1)) => "one",
         _ => "other",
     };
+
     let (mut chosen, mut rank) = ("", 0);
     for (own, star, pattern) in each(variants) {
         let own = match own {
@@ -269,7 +278,8 @@ fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
     chosen
 }
 
-/// The variants: key, whether it has a star, pattern. Each begins on a line of its own.
+/// Returns the key of each variant, whether it is the default, and its pattern. Each variant begins on a new
+/// line.
 fn each(variants: &str) -> impl Iterator<Item = (&str, bool, &str)> {
     let mut rest = variants;
     std::iter::from_fn(move || {
@@ -284,7 +294,7 @@ fn each(variants: &str) -> impl Iterator<Item = (&str, bool, &str)> {
     })
 }
 
-/// Where the next variant begins: at a line that starts with a bracket, outside of all braces.
+/// Returns the position of the next variant: the next line outside all braces that starts with a bracket.
 fn next_variant(text: &str) -> usize {
     let mut at = 0;
     while let Some(line) = text[at..].find(['\n', '{']) {
@@ -318,7 +328,7 @@ mod tests {
         let args = [("who", Arg::from("S1")), ("n", Arg::from(1234_u64)), ("voters", all(["S1", "S2"]))];
         assert_eq!(plain("{ $who } has {$n} votes of { $voters }", &args), "S1 has 1,234 votes of S1 and S2");
         assert_eq!(plain(" { \"{\" }x{ \"}\" } ", &[]), "{x}");
-        // What somebody typed is text, whatever it looks like.
+        // An argument is never parsed as Fluent syntax.
         assert_eq!(plain("{ $who }!", &[("who", "{ $n }".into())]), "{ $n }!");
     }
 

@@ -1,7 +1,7 @@
-//! The Chinese that a page under development brings along, so that it can switch without fetching. The published page fetches
-//! the catalogue of a language when somebody chooses it.
+//! The Chinese catalogue, built in so that the development page can switch language without a fetch. The
+//! published page fetches a catalogue when its language is chosen.
 
-/// Every file of `static/words/zh`; `cargo xtask check` sees to it.
+/// The text of every file in `static/words/zh`. `cargo xtask check` verifies that none is missing.
 pub const CHINESE: &[&str] = &[
     include_str!("../../../../static/words/zh/acts.ftl"),
     include_str!("../../../../static/words/zh/author.ftl"),

@@ -2,7 +2,7 @@
 
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// The file that collects the names.
+/// The file that collects the names of the formatted messages.
 const FILE: Option<&str> = option_env!("WAVETANK_SAID");
 
 static RECORDER: OnceLock<fn(&str)> = OnceLock::new();

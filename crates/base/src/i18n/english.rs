@@ -1,7 +1,7 @@
-//! The English that the command line, the package and the tests bring along. The published page fetches its words instead
-//! (feature `beside`).
+//! The English catalogue, built into the command line, the npm package and the tests. The published page
+//! fetches it instead (feature `external-catalog`).
 
-/// Every file of `static/words/en`; `cargo xtask check` sees to it.
+/// The text of every file in `static/words/en`. `cargo xtask check` verifies that none is missing.
 pub(super) const ENGLISH: &[&str] = &[
     include_str!("../../../../static/words/en/acts.ftl"),
     include_str!("../../../../static/words/en/author.ftl"),

@@ -1,13 +1,12 @@
-//! Words are data. The code says *what* is said: the name of a message and its arguments (`say!`).
-//! How it is said stands in a catalogue for each language, `static/words/en/*.ftl`, in
-//! [Fluent](https://projectfluent.org)'s syntax, which translators' tools know.
+//! Translatable text. The code chooses a message and its arguments with `say!`. The wording is in a catalogue
+//! for each language, such as `static/words/en/*.ftl`, in [Fluent](https://projectfluent.org) syntax.
 //!
-//! **Nothing here knows Raft.** Layers above turn their own things into arguments.
+//! **Nothing here knows Raft.** Higher layers convert their own types into arguments.
 //!
-//! The reader is ours, since Fluent's own library would add 55 kB of gzip to the page; it knows the
-//! part of the syntax that the catalogue uses, and a test holds it against that library, message by message.
-//! English is built in, unless the feature `external-catalog` is on; another language is laid over it ([`speak`], `docs/languages.md`).
-//! `cargo xtask check` holds the code against the catalogue: no message or argument is missing, and none is left over.
+//! Messages may use arguments, string literals, variants, and references to other messages and to terms.
+//! English is built in, unless the feature `external-catalog` is on, and [`speak`] selects another language
+//! (`docs/languages.md`). `cargo xtask check` compares the code with the catalogues, so that no message or
+//! argument is missing or unused.
 
 mod catalogue;
 #[cfg(not(feature = "external-catalog"))]

@@ -1,8 +1,8 @@
-//! Numbers, times and lists: each is written by one function, whoever says it.
+//! Formats the numbers, times and lists in messages.
 
 use super::say;
 
-/// A number in groups of three digits: 1,234,567.
+/// Formats a number with thousands separators: 1,234,567.
 pub(super) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
@@ -15,7 +15,7 @@ pub(super) fn grouped(number: u64) -> String {
     text
 }
 
-/// How long something takes: "850 µs", "12.5 ms", "1.2 s".
+/// Formats a duration: "850 µs", "12.5 ms", "1.2 s".
 pub(super) fn span(us: u64) -> String {
     match us {
         0..1000 => say!("time-us", number = us),
@@ -25,7 +25,8 @@ pub(super) fn span(us: u64) -> String {
     .to_string()
 }
 
-/// A moment of a run, cut off and never rounded up, so that it is the same wherever it stands: "195.21 ms", "12.345 s".
+/// Formats a time since the start of a run: "195.21 ms", "12.345 s". It is truncated, never rounded up, so
+/// that all displays agree.
 pub(super) fn moment(us: u64) -> String {
     if us < 10_000_000 {
         let text = format!("{}.{:02}", us / 1000, us % 1000 / 10);
@@ -36,7 +37,7 @@ pub(super) fn moment(us: u64) -> String {
     }
 }
 
-/// `units` with `digits` of its digits behind the point, without zeros at the end.
+/// Formats a fixed-point number with `digits` decimal places, without trailing zeros.
 fn decimal(units: u64, digits: u32) -> String {
     let one = 10_u64.pow(digits);
     match units % one {
@@ -48,7 +49,7 @@ fn decimal(units: u64, digits: u32) -> String {
     }
 }
 
-/// "S1, S2 and S3"; the language says what stands between.
+/// Formats a list, such as "S1, S2 and S3", with the current language's separators.
 pub(super) fn list(all: &[String]) -> String {
     let Some((last, others)) = all.split_last() else { return say!("list-none").to_string() };
     let Some((first, others)) = others.split_first() else { return last.clone() };

@@ -1,6 +1,6 @@
-//! What is said, in no language yet.
+//! A translatable message and its arguments, before they are formatted in any language.
 
-/// A message of the catalogue with its arguments. To be shown, it is written in the language of the page.
+/// The name of a catalogue message, with its arguments. `Display` formats it in the current language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Said {
     name: &'static str,
@@ -10,45 +10,45 @@ pub struct Said {
 /// An argument of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
-    /// The same in every language: the name of a server, somebody's own text, a key that a message selects by.
+    /// Text that is not translated: a server's name, a user's input, or a key that selects a variant.
     Name(String),
     /// A number, which also selects singular or plural.
     Number(u64),
-    /// How long something takes, in microseconds.
+    /// A duration, in microseconds.
     Time(u64),
-    /// A moment of the run, in microseconds from its start.
+    /// A time since the start of the run, in microseconds.
     Moment(u64),
-    /// Another message.
+    /// A nested message.
     Said(Said),
-    /// Several, as a list.
+    /// Several arguments, formatted as a list.
     All(Vec<Arg>),
 }
 
 impl Said {
-    /// A message without arguments. `say!` is the way to write this.
+    /// Creates a message without arguments. Prefer `say!`, which is checked against the catalogue.
     #[must_use]
     pub fn new(name: &'static str) -> Said {
         Said { name, args: Vec::new() }
     }
 
-    /// Gives it an argument.
+    /// Adds a named argument.
     pub fn set(&mut self, name: &'static str, arg: Arg) {
         self.args.push((name, arg));
     }
 
-    /// Its name in the catalogue.
+    /// The message's name in the catalogue.
     #[must_use]
     pub fn name(&self) -> &'static str {
         self.name
     }
 
-    /// Its arguments by name.
+    /// The message's arguments, with their names.
     #[must_use]
     pub fn args(&self) -> &[(&'static str, Arg)] {
         &self.args
     }
 
-    /// Shows every name in it, also those in messages within it.
+    /// Calls `see` with every [`Arg::Name`] argument, including those of nested messages.
     pub fn each_name(&self, see: &mut dyn FnMut(&str)) {
         self.args.iter().for_each(|(_, arg)| arg.each_name(see));
     }
@@ -108,13 +108,13 @@ impl From<bool> for Arg {
     }
 }
 
-/// Several things as one argument: "S1, S2 and S3".
+/// Combines several values into one list argument: "S1, S2 and S3".
 pub fn all<T: Into<Arg>>(things: impl IntoIterator<Item = T>) -> Arg {
     Arg::All(things.into_iter().map(Into::into).collect())
 }
 
-/// A message of the catalogue with its arguments: `say!("vote-granted", voter, candidate, term = message.term)`. A name
-/// that stands alone is an argument called like the variable.
+/// Creates a translatable message: `say!("vote-granted", voter, candidate, term = message.term)`. As in a
+/// struct literal, `voter` is short for `voter = voter`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! say {
@@ -128,7 +128,7 @@ macro_rules! say {
     }};
 }
 
-/// Several clauses as one argument: "does this, does that and does a third thing".
+/// Combines several clauses into one argument: "votes, saves and replies".
 pub fn clauses(clauses: impl IntoIterator<Item = Said>) -> Arg {
     let mut clauses: Vec<Said> = clauses.into_iter().collect();
     let last = clauses.pop();

@@ -1,4 +1,4 @@
-//! What is said, as text in the language of the page.
+//! Converts translatable messages to strings in the current language.
 
 use super::catalogue::MessageFormatter;
 use super::name_style::{DefaultNames, NameStyle};
@@ -36,7 +36,7 @@ impl fmt::Display for Arg {
     }
 }
 
-/// Programs get the text.
+/// A message is serialised as its formatted text.
 impl Serialize for Said {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)

@@ -1,4 +1,5 @@
-//! The fixed drills of each stage: a table of all cases of its rules, so that no seed can miss one.
+//! The fixed step tests of each stage. They enumerate the cases of its rules, so that coverage does not
+//! depend on a seed.
 
 use super::{Drill, Move, MoveRecorder};
 use crate::checks::Stage;
@@ -9,33 +10,38 @@ use crate::sim::{Options, Setup};
 use crate::trial::Trial;
 use Cue::*;
 
-/// A part of a case. A number names one of our servers; the guest is S1.
+/// One instruction of a test case. The server under test is S1, and a `u8` is the number of a built-in
+/// server.
 #[derive(Clone, Copy)]
 enum Cue {
-    /// The guest becomes a candidate, or also wins.
+    /// S1 times out and starts an election.
     Stands,
+    /// S1 starts an election and collects votes until it wins.
     Wins,
-    /// The guest's next heartbeat is due.
+    /// Time passes until S1's next heartbeat.
     Beats,
     Command,
     Restarts,
     PeerStands(u8),
     PeerWins(u8),
-    /// That leader sends its entries from this index on, or with `true` none of them, and they arrive.
+    /// The given leader sends S1 its entries from the given index on, or with `true` only a heartbeat.
     Appends(u8, u64, bool),
-    /// The newest message to that server arrives.
+    /// Delivers S1's newest message to the given server.
     Sends(u8),
-    /// The newest message from it arrives, or a copy of that, or the oldest one.
+    /// Delivers the given server's newest message to S1.
     Gets(u8),
+    /// Like `Gets`, but a duplicate stays in flight.
     GetsCopy(u8),
+    /// Delivers the given server's oldest message to S1.
     GetsLate(u8),
-    /// The guest's newest request to it is answered.
+    /// Delivers S1's newest request to the given server, and then the reply.
     Round(u8),
 }
 
+/// A fixed step test: an initial cluster, and instructions that expand into moves.
 pub struct DrillCase {
     start: Vec<Shorthand>,
-    /// How many entries our leader sends at once.
+    /// The most entries that a built-in leader sends in one message.
     max_entries: u32,
     cues: Vec<Cue>,
 }
@@ -44,7 +50,7 @@ fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("cases have up to five servers")
 }
 
-/// Followers, each with its term and the terms of its entries.
+/// Builds a case whose servers start as followers, each given by its term and the terms of its entries.
 fn case(servers: &[(u64, &str)], cues: &[&[Cue]]) -> DrillCase {
     let follower = |(number, (term, log)): (u8, &(u64, &str))| Shorthand {
         server: id(number),
@@ -57,7 +63,7 @@ fn case(servers: &[(u64, &str)], cues: &[&[Cue]]) -> DrillCase {
     DrillCase { start: (1..).zip(servers).map(follower).collect(), max_entries: 64, cues: cues.concat() }
 }
 
-/// The guest's log and that of all others, in term 2.
+/// Returns a cluster in term 2, in which S1 has the log `own` and all other servers the log `others`.
 fn cluster<'a>(servers: u8, own: &'a str, others: &'a str) -> Vec<(u64, &'a str)> {
     (1..=servers).map(|number| (2, if number == 1 { own } else { others })).collect()
 }
@@ -86,11 +92,13 @@ pub fn cases(stage: Stage) -> Vec<DrillCase> {
     }
 }
 
-/// The request's term × the earlier vote × the last term × the length. The guest is in term 6 when S2 asks.
+/// RequestVote cases: all combinations of the request's term, an earlier vote, and the candidate's last term
+/// and log length. S1 is in term 6 when S2 asks.
 fn votes() -> Vec<DrillCase> {
     let theirs = ["133", "1333", "13", "14", "144", "1444", "12", "122", "1222", ""];
     let logs = [("", ""), ("", "1")].into_iter().chain(theirs.map(|theirs| ("133", theirs)));
     let (asks, rival_asks) = ([PeerStands(2), Gets(2)], [PeerStands(3), Gets(3)]);
+
     let mut all = Vec::new();
     for (own, theirs) in logs {
         let mut add = |term, their_term, cues: &[&[Cue]]| {
@@ -100,6 +108,7 @@ fn votes() -> Vec<DrillCase> {
             add(6, their_term, &[&asks]);
             add(5, their_term, &[&rival_asks, &asks]);
         }
+
         // S2 has asked in term 6 before.
         add(5, 5, &[&asks, &asks]);
         add(5, 5, &[&[PeerStands(2), GetsCopy(2), Gets(2)]]);
@@ -109,7 +118,7 @@ fn votes() -> Vec<DrillCase> {
     all
 }
 
-/// Votes that are granted, refused, repeated, or from an earlier election.
+/// Cases in which a candidate's votes are granted, refused, duplicated, or from an earlier election.
 fn counting(servers: u8) -> Vec<DrillCase> {
     let (equal, each) = (cluster(servers, "1", "1"), |cue| each_peer(servers, cue));
     let mut ahead = equal.clone();
@@ -127,10 +136,11 @@ fn counting(servers: u8) -> Vec<DrillCase> {
     ]
 }
 
-/// How the guest comes to be a follower, a candidate and a leader in term 3, and from which term.
+/// The initial term and the instructions that make S1 a follower, a candidate or a leader in term 3.
 const ROLES: [(u64, &[Cue]); 3] = [(3, &[]), (2, &[Stands]), (2, &[Wins])];
 
-/// The guest's role × the request's term × whether the candidate's log is behind.
+/// RequestVote cases: all combinations of S1's role, the request's term, and whether the candidate's log is
+/// behind.
 fn vote_requests_by_role() -> Vec<DrillCase> {
     let mut all = Vec::new();
     for (term, role) in ROLES {
@@ -144,7 +154,8 @@ fn vote_requests_by_role() -> Vec<DrillCase> {
     all
 }
 
-/// The guest's role × the heartbeat's term, and a leader's own heartbeats. This stage has no code for logs yet.
+/// Heartbeats of each term to S1 in each role, and S1's own heartbeats. Logs are empty, since learners
+/// implement them in a later stage.
 fn heartbeats_by_role() -> Vec<DrillCase> {
     let (heartbeat, empty) = ([Appends(3, 1, true)], cluster(3, "", ""));
     let mut all = vec![
@@ -163,7 +174,7 @@ fn heartbeats_by_role() -> Vec<DrillCase> {
     all
 }
 
-/// The guest's log × prevLogIndex × how many entries are sent × leaderCommit.
+/// AppendEntries cases: all combinations of S1's log, prevLogIndex, the number of entries and leaderCommit.
 fn appends() -> Vec<DrillCase> {
     let mut all = Vec::new();
     for own in ["", "1", "11", "112", "11222", "113", "1133"] {
@@ -180,7 +191,8 @@ fn appends() -> Vec<DrillCase> {
     all
 }
 
-/// The followers' logs × replies that are prompt, overtaken, repeated, or from an earlier term.
+/// Cases with S1 as leader: various follower logs, with replies that are prompt, reordered, duplicated, or
+/// from an earlier term.
 fn leading(servers: u8) -> Vec<DrillCase> {
     let rounds = [[Beats].to_vec(), each_peer(servers, Round)].concat().repeat(3);
     let deposed = [PeerStands(3), Gets(3), Round(3)];
@@ -196,7 +208,7 @@ fn leading(servers: u8) -> Vec<DrillCase> {
     all
 }
 
-/// A command in each role, and a follower that learns of committed entries bit by bit.
+/// Cases in which S1 gets a command in each role, or learns of committed entries over several messages.
 fn commands_and_applying() -> impl Iterator<Item = DrillCase> {
     let commands = ROLES.map(|(term, role)| case(&[(term, "1"), (2, "1"), (2, "1")], &[role, &[Command]]));
     let learns = |commit| {
@@ -207,7 +219,7 @@ fn commands_and_applying() -> impl Iterator<Item = DrillCase> {
     commands.into_iter().chain([1, 4].map(learns))
 }
 
-/// Each promise that a server can make, followed by a crash.
+/// Cases in which S1 crashes after each kind of step that must be persisted.
 fn promises() -> Vec<DrillCase> {
     let made: [&[Cue]; 4] =
         [&[PeerStands(2), Gets(2)], &[Stands], &[Wins], &[Wins, Command, Beats, Round(2)]];
@@ -225,7 +237,7 @@ impl MoveRecorder {
         newest.inspect(|&message| self.play(Move::Deliver { message, again }));
     }
 
-    /// Has the guest's requests answered, one peer after the other, until it is in that role.
+    /// Completes S1's RPCs with one peer after another, until its role and term satisfy `is_done`.
     fn ask_until(&mut self, is_done: impl Fn(RoleName, Term) -> bool) {
         for peer in self.peers() {
             if !is_done(self.table.role(id(1)), self.table.trial.server(id(1)).node.term()) {
@@ -241,7 +253,7 @@ impl MoveRecorder {
             Stands | Wins if leads => {}
             Stands => {
                 self.time_out();
-                // A PreVote comes first.
+                // A server with PreVote raises its term only after a round of replies.
                 self.ask_until(|_, new| new > term);
             }
             Wins => {
@@ -274,6 +286,7 @@ impl DrillCase {
         let options = Options { max_entries: self.max_entries, ..Options::default() };
         let setup = Setup { options, ..Setup::new(self.start.len() as u8, 0) };
         let drill = Drill { setup, start: self.start.clone(), moves: Vec::new() };
+
         let mut recorder = MoveRecorder::new(examinee, &drill, true);
         for cue in &self.cues {
             if !recorder.table.trial.is_over() {

@@ -1,4 +1,4 @@
-//! Draws the moves of a drill, each from what the cluster looks like by then.
+//! Generates random step tests, choosing each move from the cluster's current state.
 
 use super::{Drill, Move, MoveRecorder, Origin};
 use crate::checks::Stage;
@@ -9,7 +9,7 @@ use crate::trial::{Trial, empty};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 
-/// Chooses moves, and plays them at once.
+/// Chooses random moves for a step test, and executes each at once.
 struct Examiner {
     recorder: MoveRecorder,
     dice: Xoshiro256PlusPlus,
@@ -17,7 +17,7 @@ struct Examiner {
 
 type Play = fn(&mut Examiner);
 
-/// What happens in a stage's drills, and how often.
+/// Returns the generators of moves for a stage, each with its relative frequency.
 fn plays(stage: Stage) -> &'static [(u64, Play)] {
     use Examiner as E;
     match stage {
@@ -94,7 +94,8 @@ impl Examiner {
         self.pick(&peers)
     }
 
-    /// Mostly delivers the newest message on a link. The others stay on their way, to arrive late.
+    /// Delivers the newest message on a link five times in six. Other messages stay in flight, to arrive
+    /// late.
     fn deliver_newest(&mut self, from: ServerId, to: ServerId) {
         let newest = self.recorder.between(from, to).next_back();
         if let Some(message) = newest.filter(|_| !self.one_in(6)) {
@@ -174,7 +175,7 @@ impl Examiner {
             return self.round();
         }
         self.guest_stands();
-        // Twice, for a PreVote.
+        // Ask each peer twice, since PreVote needs an extra round.
         for peer in self.recorder.peers().repeat(2) {
             if self.recorder.table.role(guest) != RoleName::Leader {
                 self.there_and_back(guest, peer);
@@ -198,7 +199,7 @@ impl Examiner {
 }
 
 impl Drill {
-    /// Draws a drill while it runs.
+    /// Generates and runs a random step test. Returns the test and its finished run.
     pub fn draw(examinee: Examinee, seed: u64) -> (Drill, Trial) {
         let dice = Xoshiro256PlusPlus::seed_from_u64(seed);
         let servers = [3, 5, 3, 4][(seed % 4) as usize];
@@ -209,7 +210,8 @@ impl Drill {
             moves: Vec::new(),
         };
 
-        // The disks come from a past without the guest. Stage 3 has no code for logs yet.
+        // A random run of built-in servers alone provides the initial state. In stage 3 the logs stay empty,
+        // since the learner has no code for them yet.
         let mut past = Examiner { recorder: MoveRecorder::new(examinee, &drill, false), dice };
         let writes = if examinee.stage == Stage::Lead { 0 } else { 3 };
         for _ in 0..past.between(0, 10) {

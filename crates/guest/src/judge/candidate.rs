@@ -1,4 +1,4 @@
-//! Starting an election, and counting its votes.
+//! Checks how a server starts an election and counts its votes.
 
 use super::duties::Duty;
 use super::{Judge, name};
@@ -21,6 +21,7 @@ impl Judge<'_> {
         if !is_due && !has_begun || matches!(self.step.input, Input::Start) {
             return;
         }
+
         if after.term != before.term.next() || after.role == RoleName::Follower {
             let again = before.role == RoleName::Candidate && after.term == before.term;
             let said = say!(
@@ -35,6 +36,7 @@ impl Judge<'_> {
             let said = self.suggest_extension(said, "preVote", self.step.sends_pre_vote());
             return self.flag(if again { Check::NewElectionOnTimeout } else { Check::StartElection }, said);
         }
+
         let term = after.term;
         if after.vote != Some(self.me) {
             let said = say!("verdict-no-vote-for-self", server = self.me, term, vote = name(after.vote));
@@ -64,6 +66,7 @@ impl Judge<'_> {
                 (false, _) => self.ledger.term.refusals.push(from),
             }
         }
+
         let voters = self.voters();
         let (has_majority, term) = (voters.len() >= self.majority(), after.term);
         if self.step.wins() && !has_majority {
@@ -78,7 +81,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Names what the guest must have counted to reach a majority.
+    /// Reports a win without a majority, and guesses which replies the server counted wrongly.
     fn early_win(&mut self, voters: &BTreeSet<ServerId>, said: Said) {
         let (ledger, majority) = (&self.ledger, self.majority());
         let with = |more: &[ServerId]| voters.iter().chain(more).collect::<BTreeSet<_>>().len();
@@ -87,6 +90,7 @@ impl Judge<'_> {
             (Check::CountVotesOnce, ledger.term.votes.len() + 1, say!("verdict-hint-duplicate")),
             (Check::DropStaleReplies, with(&ledger.old_votes), say!("verdict-hint-earlier-election")),
         ];
+
         let possible: Vec<_> = causes.into_iter().filter(|(_, count, _)| *count >= majority).collect();
         match &possible[..] {
             [] => {

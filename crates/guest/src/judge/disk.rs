@@ -1,4 +1,4 @@
-//! Persistent state: it is saved before anybody is told of it, and restored at a start.
+//! Checks that persistent state is saved before a message reveals it, and is restored after a restart.
 
 use super::{Judge, name};
 use crate::checks::Check;
@@ -65,6 +65,7 @@ impl Judge<'_> {
         if !self.context.saves {
             return;
         }
+
         let mut disk = &self.step.disk;
         for effect in &self.step.effects {
             match effect {
@@ -74,6 +75,7 @@ impl Judge<'_> {
             }
         }
         self.overwritten(disk);
+
         let (commit, log) = (self.step.after.commit, &self.step.after.log);
         if self.commits_anew()
             && common_prefix(&disk.log, log) < commit
@@ -96,7 +98,7 @@ impl Judge<'_> {
         }
     }
 
-    /// What a message relies on that the disk lacks.
+    /// Returns the state that a message relies on but the disk lacks, with the check that this breaks.
     fn unsaved(&self, mail: &Mail, disk: &Durable) -> Option<(Check, Said)> {
         let (message, log) = (&mail.message, &self.step.after.log);
         let (vote, entries) = match message.body {
@@ -108,8 +110,9 @@ impl Judge<'_> {
             Body::AppendEntries { .. } | Body::AppendEntriesReply { .. } => (None, Index(0)),
             _ => return None,
         };
+
         if mail.earlier.is_some() && disk.hard.term > message.term {
-            // The server has moved on, so its disk no longer shows what it had saved for this reply.
+            // The server is in a later term, so its disk no longer shows what it had saved for this reply.
             None
         } else if disk.hard.term < message.term {
             Some((
@@ -124,7 +127,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A save must not take back what an earlier one holds.
+    /// Checks that a save does not undo a term, vote or entry that was saved earlier.
     fn overwritten(&mut self, new: &Durable) {
         let (old, log) = (&self.step.disk, &self.step.after.log);
         if new.hard.term < old.hard.term || new.hard.term > self.step.after.term {

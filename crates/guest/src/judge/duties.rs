@@ -1,5 +1,6 @@
-//! What a server may put off: replying, asking for votes, counting them, and the first heartbeat. A duty is broken
-//! once none of the server's timers can bring it about by its deadline.
+//! Checks the work that a server may defer to a later step: replying, requesting votes, becoming leader, and
+//! the first heartbeat. Such an obligation is broken once none of the server's timers fires before its
+//! deadline.
 
 use super::Judge;
 use crate::checks::{Check, Cost};
@@ -14,7 +15,8 @@ const OPEN_MAX: usize = 1000;
 
 #[derive(Clone, Debug)]
 pub(super) enum Duty {
-    /// To answer the request of that step, or else to earn this finding.
+    /// Answer the request that arrived in the step of this number. The check and the text are reported
+    /// otherwise.
     Reply(u64, Check, Said),
     AskForVotes,
     Lead,
@@ -32,7 +34,8 @@ impl Judge<'_> {
         self.ledger.term.duties.push(OpenDuty { duty, since_us: self.step.at_us });
     }
 
-    /// A reply may come in a later step, but has to tell what the server did with the request when it arrived.
+    /// Tracks unanswered requests, and checks that a late reply claims success only if the server accepted
+    /// the request on arrival.
     pub(super) fn late_replies(&mut self) {
         for mail in self.step.sent() {
             let Some(request) = &mail.earlier else { continue };
@@ -47,6 +50,7 @@ impl Judge<'_> {
                 self.flag(check, say!("verdict-late-acceptance", server = self.me, to, kind));
             }
         }
+
         if let Input::Message(mail) = &self.step.input
             && mail.message.is_request()
             && self.step.replies().next().is_none()
@@ -65,12 +69,14 @@ impl Judge<'_> {
                 _ => {}
             }
         }
+
         for open in std::mem::take(&mut self.ledger.term.duties) {
             let Some((check, said)) = self.neglect(&open.duty) else { continue };
             if self.can_wait(&open) {
                 self.ledger.term.duties.push(open);
                 continue;
             }
+
             let ms = (self.step.at_us - open.since_us) / 1000;
             let said = if ms > 0 { with_hint(said, say!("verdict-hint-overdue", ms)) } else { said };
             match open.duty {
@@ -81,7 +87,8 @@ impl Judge<'_> {
     }
 
     fn can_wait(&self, OpenDuty { duty, since_us }: &OpenDuty) -> bool {
-        // The other servers' election timers have been running since the vote.
+        // The first heartbeat gets half the time, because the other servers' election timers have been
+        // running since they voted.
         let share = if matches!(duty, Duty::SendHeartbeat) { 2 } else { 1 };
         let deadline_us =
             self.context.patience_us.map_or(u64::MAX, |patience_us| since_us + patience_us / share);
@@ -90,13 +97,14 @@ impl Judge<'_> {
         timers.any(|(_, due_us)| *due_us <= deadline_us)
     }
 
-    /// What is wrong if the duty stays undone. Nothing, if it is done or no longer holds.
+    /// Describes an obligation that is still unmet. `None` if it is met or no longer applies.
     fn neglect(&self, duty: &Duty) -> Option<(Check, Said)> {
         let (server, role, term) = (self.me, self.step.after.role, self.step.after.term);
         let without = |reached: &BTreeSet<ServerId>| {
             let peers: Vec<ServerId> = self.peers().filter(|peer| !reached.contains(peer)).collect();
             (!peers.is_empty()).then(|| all(peers))
         };
+
         match (duty, role) {
             (Duty::Reply(id, check, said), _) => {
                 self.ledger.open.iter().rev().any(|open| open.id == *id).then(|| (*check, said.clone()))

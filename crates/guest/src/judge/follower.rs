@@ -1,4 +1,4 @@
-//! Receiving AppendEntries.
+//! Checks how a server handles AppendEntries.
 
 use super::duties::Duty;
 use super::{Judge, last_entry};
@@ -38,14 +38,15 @@ impl Append<'_> {
         Index(self.prev_index.0 + self.entries.len() as u64)
     }
 
-    /// The first index at which the log has an entry of another term (step 3).
+    /// Returns the first index at which the log conflicts with a new entry (Figure 2, AppendEntries, step 3).
     fn conflict(&self, log: &Log) -> Option<Index> {
         let differs =
             |(index, new): &(Index, &Entry)| log.term_at(*index).is_some_and(|term| term != new.term);
         (self.prev_index.0 + 1..).map(Index).zip(self.entries).find(differs).map(|(index, _)| index)
     }
 
-    /// The log after steps 3 and 4.
+    /// Returns the log after deleting conflicts and appending new entries (Figure 2, AppendEntries, steps 3
+    /// and 4).
     fn applied_to(&self, log: &Log) -> Log {
         let mut log = log.clone();
         if let Some(conflict) = self.conflict(&log) {
@@ -56,7 +57,7 @@ impl Append<'_> {
     }
 }
 
-/// The log that steps 1 to 4 leave behind, if the step receives AppendEntries.
+/// Returns the log that Figure 2 requires after this step. `None` unless the input is an AppendEntries.
 pub fn allowed_log(step: &Step) -> Option<Log> {
     let (message, log) = (step.received()?, &step.before.log);
     let append = Append::of(message)?;
@@ -82,16 +83,19 @@ impl Judge<'_> {
                 say!("verdict-append-refused-and-accepted", server = self.me, leader),
             );
         }
+
         if term < before.term {
             let why = say!("verdict-why-old-request", term, server = self.me, own = before.term);
             return self.must_refuse(append, Check::RefuseStaleAppend, why, before.log.last_index());
         }
+
         self.ledger.term.leader = Some(leader);
         self.ledger.term.leader_commit = self.ledger.term.leader_commit.max(append.leader_commit);
         if matches!(after.role, RoleName::Candidate | RoleName::PreCandidate) {
             let said = say!("verdict-no-step-back", server = self.me, leader, term);
             self.note_habit(Check::CandidateStepsBack, Cost::LikeLostMessage, said);
         }
+
         match before.log.term_at(prev_index) {
             Some(own) if own == prev_term => self.must_accept(append),
             own => self.mismatch(append, own),
@@ -105,7 +109,7 @@ impl Judge<'_> {
                 let end = last_entry((log.last_term(), log.last_index()));
                 (Check::PrevLogIndex, say!("verdict-why-no-entry", prev, end), log.last_index())
             }
-            // That entry conflicts with the leader's log, so it may be deleted at once.
+            // The entry at prevLogIndex conflicts with the leader's log, so it may be deleted at once.
             Some(own) => {
                 let why = say!("verdict-why-other-term", term = append.prev_term, prev, own);
                 (Check::PrevLogTerm, why, prev.prev())
@@ -119,7 +123,8 @@ impl Judge<'_> {
         );
     }
 
-    /// The request may have no effect, except that entries after `kept` may go.
+    /// Checks that an AppendEntries which must be refused has no effect, except that entries after `kept` may
+    /// be deleted.
     fn must_refuse(&mut self, append: &Append, check: Check, why: Said, kept: Index) {
         let (before, after, leader) = (&self.step.before, &self.step.after, append.leader);
         let common = common_prefix(&before.log, &after.log);
@@ -135,6 +140,7 @@ impl Judge<'_> {
             }
             () => None,
         };
+
         let request = || say!("verdict-append-request", leader, empty = append.entries.is_empty());
         match changed {
             _ if self.answers_append(true) => self.flag(
@@ -181,15 +187,17 @@ impl Judge<'_> {
             }
             self.owe(Duty::Reply(self.step.number, Check::AcceptMatchingEntries, said));
         }
+
         let claimed = self.step.replies().find_map(|mail| mail.match_index());
         let log = &self.step.after.log;
-        // A follower may take only some of the entries, or none, if it says so.
+        // A follower may append only some of the entries, or none, if its reply's matchIndex says so.
         let taken = claimed.map_or(append.last_new(), |claimed| claimed.min(append.last_new()));
         let some = append.entries.get(..taken.0.saturating_sub(prev_index.0) as usize).unwrap_or_default();
         let is_partial = *log == Append { entries: some, ..*append }.applied_to(&self.step.before.log);
         if *log != expected && !is_partial {
             self.wrong_log(append, &expected);
         }
+
         self.ledger.term.verified =
             self.ledger.term.verified.max(common_prefix(log, &expected).min(append.last_new()));
         let known = self.known_match(append);
@@ -200,7 +208,8 @@ impl Judge<'_> {
         self.follower_commit(append, known);
     }
 
-    /// How far the log is known to be the leader's. By Log Matching, an entry of the leader's term proves it too.
+    /// Returns the index up to which the log is known to match the leader's. By Log Matching, an entry of the
+    /// leader's term proves a match too.
     fn known_match(&self, append: &Append) -> Index {
         let log = &self.step.after.log;
         let own_term = if log.last_term() == append.term { log.last_index() } else { Index(0) };
@@ -234,6 +243,7 @@ impl Judge<'_> {
             }
             _ => (Check::AppendNewEntries, say!("verdict-wrong-entry", server = self.me, leader, differs)),
         };
+
         let hint = say!(
             "verdict-hint-log",
             same = log == before,
@@ -255,7 +265,8 @@ impl Judge<'_> {
         } else if commit > known {
             let (leader, last) = (append.leader, append.last_new());
             let said = say!("verdict-commit-beyond-request", server = self.me, commit, leader, last);
-            // A leader that sends the whole rest of its log never brings this about.
+            // This can't happen under a leader that always sends the whole rest of its log, so it is only a
+            // note if a built-in leader sent the request.
             if self.context.is_from_own_kind || commit > self.step.after.log.last_index() {
                 self.flag(Check::CommitUpToLastNew, said);
             } else {

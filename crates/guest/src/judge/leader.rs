@@ -1,4 +1,5 @@
-//! What a leader does with its log, its followers' replies and its commitIndex, and what any server may send.
+//! Checks how a leader updates its log, nextIndex, matchIndex and commitIndex, and the messages that any
+//! server sends.
 
 use super::{Judge, last_entry};
 use crate::checks::{Check, Cost};
@@ -13,9 +14,9 @@ use crate::words::{say, with_hint};
 struct Reply {
     from: ServerId,
     is_success: bool,
-    /// The last entry of its request.
+    /// The index of the last entry in the answered request.
     end: Index,
-    /// Whether it answers a request of the current term.
+    /// Whether the answered request is of the leader's current term.
     is_current: bool,
     /// Whether the follower was in the current term.
     has_current_term: bool,
@@ -35,11 +36,12 @@ impl Judge<'_> {
                 term = before.term,
                 role = role(after.role)
             );
-            // This is the cause of whatever else the step does.
+            // Stepping down without a reason causes the step's other findings, so it is moved to the front.
             let resigns = is_timer && after.role == RoleName::Follower;
             self.flag(Check::LeaderKeepsOffice, self.suggest_extension(said, "checkQuorum", resigns));
             self.findings.rotate_right(1);
         }
+
         self.own_entries();
         if after.leads() {
             let reply = self.count_reply();
@@ -49,7 +51,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Outside AppendEntries, a log only grows, and only on a leader.
+    /// Checks that, except through AppendEntries, a log only grows, and only on a leader.
     fn own_entries(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         let is_append =
@@ -81,6 +83,7 @@ impl Judge<'_> {
                 ),
             );
         }
+
         let mut command = match &self.step.input {
             Input::Command(payload) => Some(payload),
             _ => None,
@@ -122,10 +125,12 @@ impl Judge<'_> {
         else {
             return None;
         };
+
         let own = self.step.after.term;
         let is_success = outcome == AppendOutcome::Success;
         let end = Index(prev_index.0 + count);
         let reply = Reply { from, is_success, end, is_current: asked == own, has_current_term: term == own };
+
         let ledger = &mut self.ledger.term;
         if reply.is_current && is_success {
             let confirmed = mail.match_index().unwrap_or(end);
@@ -152,9 +157,11 @@ impl Judge<'_> {
             );
             self.remark(Check::MatchIndexFalls, said);
         }
+
         if matched <= confirmed.0 as i64 {
             return;
         }
+
         let (check, cause) = match reply {
             _ if self.step.wins() => (Check::ResetMatchIndex, say!("verdict-cause-win")),
             Some(Reply { from, .. }) if from != peer => {
@@ -188,11 +195,13 @@ impl Judge<'_> {
                 say!("verdict-next-below-one", server = self.me, peer, next = next.to_string()),
             );
         }
+
         let confirms = |reply: &Reply| reply.from == peer && reply.is_success && reply.is_current;
         if let Some(Reply { end, .. }) = reply.filter(|reply| confirms(reply) && next <= reply.end.0 as i64) {
             let said = say!("verdict-next-not-raised", server = self.me, peer, next = next.to_string(), end);
             self.note_habit(Check::RaiseNextIndex, Cost::Slow, said);
         }
+
         let old = self.step.before.next.get(&peer).copied().filter(|old| next < *old && !self.step.wins());
         let (Some(old), Some(reply)) = (old, reply.filter(|reply| !reply.is_success)) else { return };
 
@@ -239,7 +248,7 @@ impl Judge<'_> {
         ServerId::first(self.context.servers).filter(holds).collect()
     }
 
-    /// Whether a leader commits in this step what was not known to be committed.
+    /// Whether the server, as leader, commits an entry in this step that no server had committed before.
     pub(super) fn commits_anew(&self) -> bool {
         self.step.after.leads()
             && self.step.after.commit > self.step.before.commit.max(self.context.committed)
@@ -255,6 +264,7 @@ impl Judge<'_> {
         if !self.commits_anew() || is_everywhere || (commit.0..=log.last_index().0).map(Index).any(is_safe) {
             return;
         }
+
         match log.term_at(*commit) {
             None => {
                 let end = last_entry((log.last_term(), log.last_index()));
@@ -284,7 +294,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A message has to describe its sender truly.
+    /// Checks that each sent message matches the sender's role, term and log.
     pub(super) fn requests(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         for mail in self.step.sent() {
@@ -300,6 +310,7 @@ impl Judge<'_> {
                 self.flag(Check::OnlyLeaderSends, said);
                 continue;
             }
+
             let sender = if is_earlier && mail.message.is_request() { before } else { after };
             let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
             if *term != sender.term && !is_as_then && !mail.message.is_unknown() {
@@ -311,7 +322,8 @@ impl Judge<'_> {
                     term = *term,
                     own = after.term
                 );
-                // At worst, the receiver drops such a reply. But a replaced leader would take an echo for a mismatch.
+                // A reply with a stale term is at worst dropped. But if a refusal echoes the request's term,
+                // a deposed leader mistakes it for a log mismatch.
                 let is_echo = matches!(body, Body::AppendEntriesReply { asked, outcome, .. }
                     if asked == term && *outcome != AppendOutcome::Success);
                 if *term < sender.term && !mail.message.is_request() && !is_echo {
@@ -320,6 +332,7 @@ impl Judge<'_> {
                     self.flag(Check::SendCurrentTerm, said);
                 }
             }
+
             match body {
                 Body::RequestVote { last_index, last_term, .. } => {
                     let own = (sender.log.last_term(), sender.log.last_index());

@@ -1,7 +1,9 @@
-//! The judge of single steps. It asks what Figure 2 allows, and never what our server would have done.
+//! The judge checks single steps of a server under test against Figure 2. It never compares them with what
+//! our own server would have done.
 //!
-//! It keeps its own count of the votes and acknowledgements that really arrived. What can cost safety or progress
-//! is an error. A *habit* departs from Figure 2 without such harm, and is a note unless the tests are strict.
+//! It keeps its own count of the votes and acknowledgements that really arrived. A step that endangers safety
+//! or liveness is an error. A *habit* is a harmless deviation from Figure 2, and is only a note unless the
+//! tests are strict.
 
 mod candidate;
 mod disk;
@@ -25,17 +27,17 @@ use crate::step::{Input, OpenRequest, Step, Uses};
 use crate::words::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Something that is wrong.
+/// A problem found in a server under test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub check: Check,
     pub kind: Kind,
     /// What happened, with the values that were compared.
     pub sentence: Arg,
-    /// How many other mistakes would explain the step as well. The finding with the least doubt is reported.
+    /// How many other mistakes would explain the step as well. The least ambiguous finding is reported.
     pub doubt: usize,
     pub server: Option<ServerId>,
-    /// What it costs, if it is a habit.
+    /// The minor consequence, if this is a harmless deviation from Figure 2.
     pub habit: Option<Cost>,
 }
 
@@ -58,70 +60,71 @@ impl Finding {
     }
 }
 
-/// What has reached one server since it started.
+/// The facts observed about one server since it started, kept independently of the state that it reports.
 #[derive(Debug, Default)]
 pub struct Ledger {
-    /// Its running timers, each with the earliest time at which it is due.
+    /// The server's running timers, each with the earliest time at which it can fire.
     pub timers: BTreeMap<String, u64>,
     pub open: VecDeque<OpenRequest>,
-    /// The last entry that it applied.
+    /// The highest index that the server has applied.
     pub applied: Index,
-    /// Its highest commitIndex.
+    /// The highest commitIndex that the server has reported.
     commit: Index,
-    /// The servers that have granted it a vote in an earlier term.
+    /// The peers that granted this server a vote in an earlier term.
     old_votes: Vec<ServerId>,
     pub term: TermLedger,
 }
 
 impl Ledger {
-    /// How far a follower has confirmed this leader's log.
+    /// Returns the index up to which a follower has acknowledged this leader's log.
     pub fn acknowledged(&self, peer: ServerId) -> Index {
         self.term.acknowledged.get(&peer).copied().unwrap_or_default()
     }
 
-    /// Whether the server still has to do something that a timer may bring about.
+    /// Whether the server has deferred work, such as a reply, to one of its timers.
     pub fn has_duties(&self) -> bool {
         !self.term.duties.is_empty()
     }
 }
 
-/// What has reached it in its current term.
+/// The facts observed about one server in its current term.
 #[derive(Debug, Default)]
 pub struct TermLedger {
     /// Granted votes, with duplicates.
     pub votes: Vec<ServerId>,
     refusals: Vec<ServerId>,
-    /// The leader that it has heard from.
+    /// The leader that the server has heard from in this term.
     leader: Option<ServerId>,
-    /// Up to here its log is known to match that leader's.
+    /// The index up to which the server's log is known to match the leader's.
     pub verified: Index,
-    /// Up to here each follower has confirmed its log.
+    /// The index up to which each follower has acknowledged this server's log.
     acknowledged: BTreeMap<ServerId, Index>,
     /// The followers whose last reply was a refusal.
     pub refusing: BTreeSet<ServerId>,
-    /// The highest leaderCommit that it has been sent.
+    /// The highest leaderCommit that the server has received.
     pub leader_commit: Index,
-    /// The servers that it has asked for a vote, and those that it has sent AppendEntries.
+    /// The peers that were sent RequestVote.
     asked: BTreeSet<ServerId>,
+    /// The peers that were sent AppendEntries.
     told: BTreeSet<ServerId>,
     duties: Vec<duties::OpenDuty>,
-    /// Whether anybody can know of its vote.
+    /// Whether the server has revealed its vote, by a message or by becoming leader.
     pub has_told_vote: bool,
 }
 
-/// The cluster around a step.
+/// The cluster's facts and the test's settings that are needed to check a step.
 #[derive(Clone, Copy, Debug)]
 pub struct Context {
     pub servers: u8,
     pub uses: Uses,
     pub naming: Naming,
-    /// Whether the guest keeps its election timeout to itself.
+    /// Whether the server polls its election timeout instead of setting the `election` timer.
     pub polls: bool,
-    /// How long a duty may wait. Without a limit, it may wait as long as a timer runs.
+    /// How long required work, such as a reply, may be deferred. With `None`, as long as any timer runs.
     pub patience_us: Option<u64>,
-    /// Whether the input came from another guest.
+    /// Whether the input came from another instance of the tested implementation.
     pub is_from_own_kind: bool,
-    /// Whether the guest has to save by itself.
+    /// Whether the server must persist its own state, which early stages do for it.
     pub saves: bool,
     /// The highest index that any server has committed.
     pub committed: Index,
@@ -137,7 +140,7 @@ struct Judge<'a> {
     is_accepted: bool,
 }
 
-/// All that is wrong with a step, causes before their consequences.
+/// Checks one step, and returns all findings, causes before their consequences.
 pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding> {
     if matches!(step.input, Input::Start) {
         *ledger = Ledger::default();
@@ -145,6 +148,7 @@ pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding>
         let ended = std::mem::take(&mut ledger.term);
         ledger.old_votes.extend(ended.votes);
     }
+
     let mut judge =
         Judge { step, me: step.server, context, ledger, findings: Vec::new(), is_accepted: false };
     judge.start();
@@ -166,7 +170,6 @@ pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding>
 }
 
 impl Judge<'_> {
-    /// Notes an error.
     fn flag(&mut self, check: Check, said: Said) {
         self.flag_doubtful(check, 0, said);
     }
@@ -179,7 +182,7 @@ impl Judge<'_> {
         self.findings.push(Finding::new(check, self.me, said.into()).into_habit(cost));
     }
 
-    /// Adds the line that declares an extension, if the step looks like it.
+    /// Adds a hint on how to declare an extension such as PreVote, if the server appears to use it.
     fn suggest_extension(&self, said: Said, extension: &str, looks_like_it: bool) -> Said {
         let (naming, line) =
             (format!("{:?}", self.context.naming), self.context.naming.declaration(extension));
@@ -203,7 +206,7 @@ impl Judge<'_> {
         ServerId::first(self.context.servers).filter(move |id| *id != me)
     }
 
-    /// Whether the input is a message of the guest's own kind, which may mean anything.
+    /// Whether the input is a message of a custom type, which may have any effect.
     fn is_unknown_input(&self) -> bool {
         self.step.received().is_some_and(crate::raft::Message::is_unknown)
     }

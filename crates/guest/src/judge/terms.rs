@@ -1,4 +1,4 @@
-//! Rules for all servers: terms, commitIndex and applying.
+//! Checks Figure 2's rules for all servers: terms, commitIndex and applying entries.
 
 use super::Judge;
 use crate::checks::{Check, Cost};
@@ -8,7 +8,8 @@ use crate::step::{Effect, Input};
 use crate::words::say;
 
 impl Judge<'_> {
-    /// The term that the input tells of. A PreVote and its grant only ask about a term.
+    /// Returns the term of the received message. `None` for a PreVote or its grant, whose term is only
+    /// proposed.
     pub(super) fn told_term(&self) -> Option<Term> {
         let Input::Message(mail) = &self.step.input else { return None };
         match mail.message.body {
@@ -17,7 +18,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Whether it has begun a term of its own.
+    /// Whether the server starts an election in this step.
     pub(super) fn stands(&self) -> bool {
         let (before, after) = (&self.step.before, &self.step.after);
         after.term > before.term && self.told_term() != Some(after.term) && after.role != RoleName::Follower
@@ -32,6 +33,7 @@ impl Judge<'_> {
             return self
                 .flag(Check::TermNeverFalls, say!("verdict-term-falls", server = self.me, before, after));
         }
+
         let has_cause = match (&self.step.input, self.step.received().map(|message| &message.body)) {
             (Input::Timer(_), _) | (_, Some(Body::PreVoteReply { .. })) => true,
             _ => self.is_unknown_input() || self.told_term() == Some(after),
@@ -40,6 +42,7 @@ impl Judge<'_> {
             let said = say!("verdict-term-without-cause", server = self.me, before, after);
             self.flag(Check::TermOnlyByRule, said);
         }
+
         if let Some(told) = self.told_term().filter(|told| *told > before) {
             self.higher_term(told);
         }
@@ -59,14 +62,17 @@ impl Judge<'_> {
             Body::AppendEntries { .. } => false,
             _ => true,
         };
+
         if after.term == before.term && !may_ignore {
             let said =
                 say!("verdict-term-not-adopted", server = self.me, term = after.term, from, kind, told);
-            // A reply without effect, or a request that has to be refused, might as well have been lost.
+            // Ignoring a reply, or a request that has to be refused anyway, is equivalent to losing the
+            // message.
             let is_dropped = self.step.effects.is_empty() && self.step.keeps_state();
             if !mail.message.is_request() && is_dropped || self.must_refuse_vote() && !self.grants() {
                 return self.note_habit(Check::AdoptHigherTerm, Cost::LikeLostMessage, said);
             }
+
             let has_leader = before.leads() || self.ledger.term.leader.is_some();
             let is_sticky =
                 has_leader && matches!(mail.message.body, Body::RequestVote { .. }) && !self.grants();
@@ -85,7 +91,8 @@ impl Judge<'_> {
         }
     }
 
-    /// A rise is judged here unless the rules of a leader or of AppendEntries cover it.
+    /// Checks that commitIndex never falls, and rises only with a reason. Rises on a leader or through
+    /// AppendEntries are checked elsewhere.
     pub(super) fn commit_index(&mut self) {
         let (before, after) = (self.step.before.commit, self.step.after.commit);
         let leader_commit = match self.step.received().map(|message| &message.body) {
@@ -98,6 +105,7 @@ impl Judge<'_> {
         } else if after < before {
             self.flag(Check::CommitNeverFalls, say!("verdict-commit-falls", server = self.me, before, after));
         }
+
         let is_covered = leader_commit.is_some() || self.step.after.leads();
         if !is_covered && after > before.max(self.context.committed).max(self.ledger.term.leader_commit) {
             let said = say!("verdict-commit-without-leader", server = self.me, after);
@@ -111,6 +119,7 @@ impl Judge<'_> {
             let Effect::Apply(index) = *effect else { continue };
             let (applied, commit, log) = (self.ledger.applied, self.ledger.commit, &self.step.after.log);
             let is_command = |at: &Index| log.get(*at).is_some_and(|entry| entry.payload != Payload::Noop);
+
             if index > commit.min(log.last_index()) {
                 let last = log.last_index();
                 let said = say!("verdict-applied-uncommitted", server = self.me, index, commit, last);

@@ -1,4 +1,4 @@
-//! When the election timer is reset, and that some timer keeps a server going.
+//! Checks when a server resets its election timer, and that it always has the timer that its role needs.
 
 use super::Judge;
 use crate::checks::{Check, Cost};
@@ -21,7 +21,8 @@ impl Judge<'_> {
                 _ => {}
             }
         }
-        // Whether a polling server resets its timeout shows only in time, so scenes judge that.
+
+        // A server that polls a deadline shows its resets only over time, so the timed scenarios check those.
         if !self.context.polls {
             self.running_timers();
             self.resets();

@@ -1,4 +1,4 @@
-//! Receiving RequestVote, and what may happen to votedFor.
+//! Checks how a server handles RequestVote, and how its votedFor changes.
 
 use super::duties::Duty;
 use super::{Judge, last_entry, name};
@@ -17,7 +17,7 @@ impl Judge<'_> {
         self.step.replies().any(|mail| says(&mail.message.body))
     }
 
-    /// Whether it grants the request, now or by a reply that is still to come.
+    /// Whether the server grants the requested vote, in this step or by a later reply.
     pub(super) fn grants(&self) -> bool {
         self.answers_vote(true) || self.is_accepted
     }
@@ -27,7 +27,7 @@ impl Judge<'_> {
         self.candidate().is_some_and(|(from, term, theirs)| self.objection(from, term, theirs).is_some())
     }
 
-    /// Who asks for a vote, in which term, and where its log ends.
+    /// Returns the sender, term and last log position of the received RequestVote.
     fn candidate(&self) -> Option<(ServerId, Term, End)> {
         match *self.step.received()? {
             Message { from, term, body: Body::RequestVote { last_index, last_term, .. }, .. } => {
@@ -48,6 +48,7 @@ impl Judge<'_> {
         self.is_accepted = objection.is_none()
             && (after.term, after.vote) == (term, Some(from))
             && !self.answers_vote(false);
+
         let votes_anew = after.vote == Some(from) && before.vote != after.vote;
         match objection {
             _ if self.answers_vote(false) && self.grants() => {
@@ -73,7 +74,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Why Figure 2 refuses this request.
+    /// Returns the reason why Figure 2 refuses this vote, if it does.
     fn objection(&self, from: ServerId, term: Term, theirs: End) -> Option<(Check, Said)> {
         let (before, own) = (&self.step.before, self.own_end());
         if term < before.term {
@@ -82,6 +83,7 @@ impl Judge<'_> {
         if let Some(other) = before.vote.filter(|vote| term == before.term && *vote != from) {
             return Some((Check::OneVotePerTerm, say!("verdict-why-voted", other)));
         }
+
         let check = match () {
             () if theirs >= own => return None,
             () if theirs.0 == own.0 => Check::LengthBreaksTies,
@@ -96,15 +98,17 @@ impl Judge<'_> {
         if self.context.uses.stickiness || self.ledger.term.leader.is_some() {
             return;
         }
+
         let (before, own) = (&self.step.before, self.own_end());
         if (before.term, before.vote) == (term, Some(from)) {
             let said = say!("verdict-vote-not-repeated", server = self.me, from, term);
-            // A server that replies late is silent here, too.
+            // Only an explicit refusal counts, since a server that is silent may still reply later.
             if self.answers_vote(false) {
                 self.note_habit(Check::GrantVote, Cost::LikeLostMessage, said);
             }
             return;
         }
+
         let said = say!(
             "verdict-vote-withheld",
             server = self.me,
@@ -133,7 +137,8 @@ impl Judge<'_> {
         if matches!(self.step.input, Input::Start) || self.stands() {
             return;
         }
-        // Some servers note a leader as their vote, which is harmless.
+
+        // Some servers store the leader in votedFor, which is harmless.
         let sender =
             self.step.received().filter(|it| it.term == after.term && it.is_request()).map(|it| it.from);
         let (old, new, term) = (name(before.vote), name(after.vote), after.term);

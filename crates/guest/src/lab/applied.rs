@@ -1,4 +1,4 @@
-//! What the servers send on `applyCh`: the same commands, in order, whoever sends them.
+//! Checks that all servers send the same commands on `applyCh`, in index order.
 
 use super::kit::ApplyMessage;
 use super::messages::{command_payload, empty_disk, unsigned};
@@ -8,7 +8,7 @@ use crate::judge::Finding;
 use crate::raft::{Entry, Index, Log, ServerId, Term};
 use crate::words::concat_text;
 
-/// The first command that was applied at each index, from 1, and by whom.
+/// The first command that was applied at each index, and each server's progress in applying.
 pub struct AppliedCommands {
     first: Vec<(Option<u64>, ServerId)>,
     services: Vec<Service>,
@@ -17,11 +17,12 @@ pub struct AppliedCommands {
 /// The reader of one server's `applyCh`.
 #[derive(Clone)]
 struct Service {
-    /// The last index that it has read since its start. A snapshot may move it back.
+    /// The last index applied since the server's start. A snapshot may lower it.
     last: u64,
-    /// The highest index that it has read in any life.
+    /// The highest index ever applied, across restarts.
     highest: u64,
-    /// Its commands since its start, as the log of a black box.
+    /// The commands applied since the server's start. They are shown as its log if the real one can't be
+    /// read.
     log: Log,
 }
 
@@ -55,7 +56,7 @@ impl AppliedCommands {
         Some(Index(position as u64 + 1))
     }
 
-    /// Notes a message, and says what is wrong with it.
+    /// Records a message from `applyCh`, and returns a finding if it is wrong.
     pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<Finding> {
         let (index, at) = (unsigned(message.index), &message.at);
         let sends = if at.is_empty() {
@@ -63,8 +64,10 @@ impl AppliedCommands {
         } else {
             concat_text!(format!("At {at}, "), server, " applies")
         };
+
         match &message.restore {
-            // Some solutions apply their placeholder, or an empty snapshot in its place. Neither tells a service anything.
+            // Ignore index 0: some solutions apply their placeholder entry, or an empty snapshot in its
+            // place.
             _ if index == 0 && message.command.is_none() => None,
             Some(commands) => self.restore(server, index, commands.as_deref(), &sends),
             None => self.apply(server, index, message.command, &sends),
@@ -110,6 +113,7 @@ impl AppliedCommands {
                 format!("index {index}, but the next index is {}", last + 1),
             ));
         }
+
         match self.first.get(index as usize - 1).copied() {
             None => self.first.push((command, server)),
             Some((first, by)) if first != command => {
@@ -129,6 +133,7 @@ impl AppliedCommands {
             }
             Some(_) => {}
         }
+
         self.advance(server, index.max(last));
         (index <= last)
             .then(|| finding(Check::ApplyOnce, format!("index {index} again")).into_habit(Cost::NoHarmSeen))

@@ -1,4 +1,5 @@
-//! What the storms need to know of a solution: its time scale, and whether the judge of steps can follow it.
+//! Probes a Go solution before the tests: measures its election timeout, and finds out whether its single
+//! steps can be checked against Figure 2.
 
 use super::host::LabExaminee;
 use super::kit::{Kit, KitInput, RunSettings};
@@ -14,12 +15,13 @@ use crate::sim::{Action, Options, Setup};
 use crate::timing::Timing;
 use crate::words::concat_text;
 
-/// The probe ends after `ELECTIONS` elections, or at `PROBE_US`.
+/// Measuring ends after this many elections, or at `PROBE_US`.
 const ELECTIONS: usize = 16;
 const PROBE_US: u64 = 40 * SECOND_US;
 const PROBE_STEP_US: u64 = 20_000;
 
-/// Without any fault, these are likelier to come from a field that means something else than from a mistake.
+/// Checks that, if they fail in the calibration run, more likely indicate a misidentified state field than a
+/// bug.
 const MISREADINGS: [Check; 11] = [
     Check::RecordVote,
     Check::QuorumOfAll,
@@ -34,11 +36,11 @@ const MISREADINGS: [Check; 11] = [
     Check::CommitAfterQuorum,
 ];
 
-/// Measures how often a server that hears nobody begins an election.
+/// Measures the election timeout, from how often an isolated server starts an election.
 pub fn measure_timing(kit: &mut Kit) -> Timing {
     let (mut rises, mut requests) = (Vec::new(), Vec::new());
     let (mut term, mut lost, mut input) = (None, Vec::new(), KitInput::Start);
-    // If the solution fails here, it fails in the first storm too, and that reports it.
+    // Errors are ignored here: the first fault run meets them too, and reports them.
     let server = ServerId::new(1)
         .filter(|_| kit.begin_run(&RunSettings { servers: 3, ..RunSettings::default() }).is_ok());
     for now_us in (0..PROBE_US).step_by(PROBE_STEP_US as usize) {
@@ -51,19 +53,22 @@ pub fn measure_timing(kit: &mut Kit) -> Timing {
             break;
         }
     }
-    // With pre-votes, the term of such a server never rises.
+
+    // With PreVote, an isolated server's term never rises, so use the times of its requests.
     let times = if rises.len() > 1 { rises } else { requests };
     let mut gaps: Vec<u64> = times.windows(2).map(|pair| pair[1] - pair[0]).collect();
     gaps.sort_unstable();
     let (Some(shortest), Some(longest)) = (gaps.first(), gaps.get(gaps.len() * 3 / 4)) else {
         return Timing::PAPER;
     };
+
     // A candidate may retry sooner than a follower times out.
     let max_us = times[0].max(*longest);
     Timing::new(TimerRange { min_us: Timing::PAPER.shortest_us.max(*shortest), max_us }, true)
 }
 
-/// Why the judge of steps can't follow the solution, by a calm run with a change of leader.
+/// Returns why the solution's single steps can't be checked, if a simple run with a change of leader shows a
+/// reason.
 pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
     let options = examinee.timing.options(Options::default());
     let mut trial = begin(examinee, &Setup { options, ..Setup::new(3, 0) });
@@ -79,6 +84,7 @@ pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
         trial.pass(examinee.timing.long(SECOND_US));
         trial.act(Action::Heal);
     }
+
     let findings = &trial.host().findings;
     let misread =
         findings.broken.iter().chain(&findings.notes).find(|it| MISREADINGS.contains(&it.finding.check));
@@ -89,7 +95,8 @@ pub fn find_obstacle(examinee: LabExaminee) -> Option<String> {
     findings.obstacle.clone().or(why)
 }
 
-/// At rest, each log has to hold the applied commands up to its commitIndex.
+/// Returns an explanation if, in a settled cluster, the fields identified as log and commitIndex contradict
+/// the applied commands.
 fn compare_with_applied(trial: &LabTrial) -> Option<String> {
     let host = trial.host();
     host.seats.iter().find_map(|(server, seat)| {

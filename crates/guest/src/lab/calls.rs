@@ -1,4 +1,5 @@
-//! The RPCs of a run. Each has one outcome: its reply, or the news that a message of it was lost.
+//! Tracks the pending RPCs of a Go solution. Each ends either with its reply, or with a failure because a
+//! message was lost.
 
 use super::kit::KitMessage;
 use super::messages::SentMessage;
@@ -9,15 +10,15 @@ use std::collections::{BTreeMap, HashMap};
 
 #[derive(Default)]
 pub struct OpenCalls {
-    /// The messages that are on their way or await a reply, by the kit's ids.
+    /// The messages that are in flight or await a reply, by the ids that the Go process gave them.
     messages: HashMap<u64, SentMessage>,
     packets: HashMap<PacketName, u64>,
-    /// The messages of the event under way, which the world has not named yet.
+    /// The messages of the current event, which the simulator has not named yet.
     leaving: Vec<u64>,
     /// The requests whose handlers have not returned, and their servers. A crash loses them.
     handling: BTreeMap<u64, ServerId>,
     lost: BTreeMap<ServerId, Vec<u64>>,
-    /// The last message that the judge can't read.
+    /// The method of the last RPC that was not recognised as one of Figure 2.
     pub unknown_method: Option<String>,
 }
 
@@ -39,7 +40,7 @@ impl OpenCalls {
         self.lost.remove(&caller).unwrap_or_default()
     }
 
-    /// The message, unless it is a reply that nobody waits for.
+    /// Marks a message as delivered, and returns it. `None` for a reply whose caller has crashed since.
     pub fn deliver(&mut self, id: u64) -> Option<Mail> {
         let SentMessage { mail, caller, .. } = self.messages.get(&id)?;
         if *caller == mail.message.to {
@@ -49,7 +50,7 @@ impl OpenCalls {
         Some(mail.clone())
     }
 
-    /// Reads what a server in this term has sent, and returns the ids.
+    /// Decodes and stores the messages that a server has sent, and returns their ids.
     pub fn send(&mut self, from: ServerId, term: Term, sent: Vec<KitMessage>) -> Vec<u64> {
         let mut add = |message: KitMessage| {
             let (id, to) = (message.id, ServerId::new(message.to.checked_add(1)?)?);
@@ -67,7 +68,7 @@ impl OpenCalls {
         sent.into_iter().filter_map(&mut add).collect()
     }
 
-    /// Hands messages to the world.
+    /// Returns these messages for the simulator to send, and remembers their ids until it names them.
     pub fn leave(&mut self, sent: Vec<u64>) -> Vec<Message> {
         self.leaving = sent;
         self.leaving.iter().filter_map(|id| Some(self.get(*id)?.mail.message.clone())).collect()

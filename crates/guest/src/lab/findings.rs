@@ -1,22 +1,21 @@
-//! The findings of one run.
+//! Collects the problems found in one run of a Go solution, and decides which of them end the run.
 
 use crate::checks::{Check, Cost, Kind};
 use crate::judge::Finding;
 use crate::sim::EventId;
 
-/// A finding with its moment.
+/// A problem in a Go solution, with the event and the time at which it was found.
 #[derive(Clone, Debug)]
 pub struct LabFinding {
-    /// Its sentence names the servers as the page does.
     pub finding: Finding,
-    /// Go's words or the student's, which are shown as they are.
+    /// Text from the Go process, such as a panic with its stack trace, which is shown verbatim.
     pub quote: String,
     pub event: EventId,
     pub at_us: u64,
 }
 
 impl LabFinding {
-    /// The lower, the worse: a violated property, a panic or deadlock, a broken rule, and a stall.
+    /// Ranks by severity, from 0 to 3: a violated property, a panic or deadlock, a broken rule, and a stall.
     pub fn rank(&self) -> u8 {
         if self.finding.kind == Kind::Stall { 3 } else { self.finding.cost().rank().min(2) }
     }
@@ -25,15 +24,15 @@ impl LabFinding {
 #[derive(Clone, Debug)]
 pub struct RunFindings {
     stops_at: Option<Check>,
-    /// The event under way, and its time.
+    /// The current event, and its time in microseconds.
     pub now: (EventId, u64),
-    /// What ended the run.
+    /// The finding that ended the run.
     pub end: Option<LabFinding>,
-    /// The broken rules that the run went on after.
+    /// The errors that did not end the run.
     pub broken: Vec<LabFinding>,
     /// The first note of each check.
     pub notes: Vec<LabFinding>,
-    /// Why the judge of steps had to stop.
+    /// The reason why single steps could no longer be checked.
     pub obstacle: Option<String>,
 }
 
@@ -59,7 +58,8 @@ impl RunFindings {
         }
     }
 
-    /// For an error after which the run would mean nothing.
+    /// Records a finding that, unless it is only a note, makes the rest of the run meaningless and so ends
+    /// it.
     pub fn end_unless_note(&mut self, finding: Finding) {
         let found = self.date(finding);
         if found.finding.kind == Kind::Note {

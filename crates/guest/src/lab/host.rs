@@ -1,4 +1,5 @@
-//! Between the world and the kit: it passes each input on, has the answer checked, and reports it.
+//! Connects the simulator to the process that runs a Go solution: forwards each input, checks the answer, and
+//! converts it into effects.
 
 use super::applied::AppliedCommands;
 use super::calls::OpenCalls;
@@ -33,25 +34,27 @@ const WAKE_MAX_US: u64 = 200_000;
 /// The world's timer that stands for all of a server's.
 const WAKE: Timer = Timer::Quorum;
 
-/// Whom a run tests, and how.
+/// The Go solution under test, with the settings of its runs.
 #[derive(Clone, Copy)]
 pub struct LabExaminee<'a> {
     pub kit: &'a Arc<Mutex<Kit>>,
     pub part: LabPart,
     pub timing: Timing,
-    /// Where the solution keeps its state, if the judge of steps is asked. Otherwise it is a black box.
+    /// The user's paths to state fields with unusual names. `None` tests the solution as a black box, without
+    /// reading its fields.
     pub fields: Option<&'a BTreeMap<String, String>>,
-    /// A broken rule that ends the run. It goes on after the others, to see what comes of them.
+    /// A check that ends the run when it is broken. The run continues after other rules are broken, to show
+    /// the consequences.
     pub stops_at: Option<Check>,
     /// Whether the steps are kept, for a report.
     pub records: bool,
 }
 
-/// A step that did something.
+/// A step that had an effect or changed state, kept for the failure report.
 pub struct LabTurn {
     pub event: EventId,
     pub step: Step,
-    /// The student's lines that took part, such as "saves at raft.go:131".
+    /// The source lines involved, such as "saves at raft.go:131".
     pub lines: Vec<String>,
 }
 
@@ -86,6 +89,7 @@ impl LabHost {
             reads_disk: saves,
             fields: fields.cloned().unwrap_or_default(),
         };
+
         let mut host = LabHost {
             kit: Arc::clone(kit),
             timing,
@@ -102,13 +106,14 @@ impl LabHost {
             turns: Vec::new(),
             answers: Answers::default(),
         };
+
         if let Err(error) = lock(kit).begin_run(&settings) {
             host.fail(None, "The package fails as it is initialised", error);
         }
         host
     }
 
-    /// The longest wait for a lock on a running server.
+    /// Returns the longest current wait for a lock among a server's goroutines.
     pub fn inspect(&self, server: ServerId) -> Option<LockWait> {
         lock(&self.kit).step(server, KitInput::Inspect, 0, &[]).ok()?.deadlock
     }
@@ -139,6 +144,7 @@ impl LabHost {
                 self.fail(Some(server), concat_text!(server, " ", verb), error);
             })
             .ok()?;
+
         let received = if let KitInput::Message(id) = input { self.calls.deliver(id) } else { None };
         let sent = self.calls.send(server, seat.term(&answer), std::mem::take(&mut answer.sent));
         let mails: Vec<_> = sent.iter().filter_map(|id| Some(self.calls.get(*id)?.mail.clone())).collect();
@@ -148,9 +154,11 @@ impl LabHost {
             (_, Some(mail)) => Input::Message(mail),
             _ => Input::Timer(String::new()),
         };
+
         let mut step = seat.step(input, &mut answer, mails, at_us, &mut self.elections);
         let commands = answer.applied.iter().filter(|it| it.restore.is_none());
         step.effects.extend(commands.map(|it| Effect::Apply(Index(unsigned(it.index)))));
+
         if !self.is_black_box {
             self.judge(call, seat, &step, &answer);
         }
@@ -171,7 +179,8 @@ impl LabHost {
                 .obstacle
                 .get_or_insert(format!("{method} lacks some of the fields that Figure 2 has"));
         }
-        // What one server does unseen spoils what the judge knows of the others.
+
+        // Once one server's step could not be checked, the observations of the others are unreliable too.
         if self.findings.obstacle.is_none() {
             let servers = call.world.servers().len() as u8;
             for finding in seat.judge(step, servers, self.saves, self.committed, &self.elections) {
@@ -209,7 +218,8 @@ impl LabHost {
         lines
     }
 
-    /// When to wake a server next, unless the world's timer is set for that already.
+    /// Returns the effect that schedules a server's next wake-up. `None` if it is already scheduled for that
+    /// time.
     fn set_timer(&self, seat: &mut LabSeat, now_us: u64) -> Option<raft::Effect> {
         let latest_us = seat.woken_us + self.timing.long(WAKE_MAX_US);
         let due_us = seat.due_us.unwrap_or(latest_us).min(latest_us);
@@ -230,6 +240,7 @@ impl GuestHost for LabHost {
             self.record(Finding::new(Check::Protocol, server, sentence.into()));
             return None;
         }
+
         let earlier = self.seats.remove(&server).filter(|_| input != KitInput::Start);
         let mut seat = earlier.unwrap_or_else(|| {
             self.applied.restart(server);
@@ -238,7 +249,8 @@ impl GuestHost for LabHost {
         if matches!(input, KitInput::Start | KitInput::Wake) {
             (seat.woken_us, seat.timer_us) = (now_us, None);
         }
-        // The judge needs what timers do apart from what an input does.
+
+        // Run overdue timers in a step of their own, so that their effects are not attributed to the input.
         let is_behind = input != KitInput::Wake && seat.due_us.is_some_and(|due_us| due_us <= now_us);
         let mut sent = Vec::new();
         for input in [KitInput::Wake, input].into_iter().skip(usize::from(self.is_black_box || !is_behind)) {
@@ -246,12 +258,14 @@ impl GuestHost for LabHost {
                 sent.extend(self.take_step(call, &mut seat, input)?);
             }
         }
+
         let mut report =
             seat.report(&call.world.servers()[server.slot()], &self.applied, self.saves, &self.elections);
         report.effects.extend(self.set_timer(&mut seat, now_us));
         report
             .effects
             .extend(self.calls.leave(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
+
         self.seats.insert(server, seat);
         if self.records {
             self.answers.0.push(Answer { event: call.id, at_us: now_us, server, report: report.clone() });
@@ -263,7 +277,8 @@ impl GuestHost for LabHost {
         self.calls.note(event);
     }
 
-    /// The other properties rest on fields that the solution may use in its own way.
+    /// Reports only Election Safety. The other properties depend on fields that a solution may use in its own
+    /// way.
     fn note_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
         if let Some(violation) = violations.iter().find(|it| it.property == Property::ElectionSafety) {
             self.record(Finding::of_violation(violation, server));

@@ -1,4 +1,4 @@
-//! The lines of the Go kit (`kits/go/protocol/lines.go`).
+//! The JSON protocol with the Go process that runs a solution (`kits/go/protocol/lines.go`).
 
 use crate::checks::Check;
 use crate::codec::excerpt;
@@ -9,22 +9,22 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// The fields of the paper's state whose place in the solution can be given.
+/// The state fields of Figure 2 that `--field` can map to a solution's own fields.
 pub const STATE_FIELDS: [&str; 6] =
     ["currentTerm", "votedFor", "log", "commitIndex", "nextIndex", "matchIndex"];
 
-/// A built solution that is running.
+/// The connection to the Go process that runs a solution.
 pub struct Kit {
     program: Box<dyn Program>,
-    /// Whether it has ended, or is out of step.
+    /// Whether the process has exited or broken the protocol, and must not be used again.
     pub is_broken: bool,
 }
 
-/// Why the kit has no answer.
+/// A failure of the Go process to answer, such as a panic.
 #[derive(Clone, Debug)]
 pub struct KitError {
     pub check: Check,
-    /// Go's words or the student's, with their lines.
+    /// The error's text and stack trace.
     pub quote: String,
 }
 
@@ -54,14 +54,14 @@ pub enum KitInput {
 pub struct KitAnswer {
     pub snapshots: bool,
     pub state: Option<PublicState>,
-    /// Whether `GetState` waits, so that `state` is from an earlier call.
+    /// Whether `GetState` is blocked, so that `state` is from an earlier call.
     pub is_blocked: bool,
     pub wake_us: Option<u64>,
     pub sent: Vec<KitMessage>,
     pub applied: Vec<ApplyMessage>,
-    /// The line that saved.
+    /// The source location that persisted state in this step.
     pub saved: Option<String>,
-    /// The line of a busy loop.
+    /// The source location of a busy loop.
     pub busy: Option<String>,
     pub memory: Option<MemoryChange>,
     pub disk: Option<MemoryChange>,
@@ -83,23 +83,24 @@ pub struct PublicState {
 pub struct KitMessage {
     pub id: u64,
     pub to: u8,
-    /// The request, if this is a reply.
+    /// The id of the answered request, if this is a reply.
     pub answers: Option<u64>,
     pub method: String,
     pub at: String,
-    /// Those of the paper's fields that the kit has recognised.
+    /// The message's fields that were recognised as those of Figure 2.
     pub fields: Map<String, Value>,
     /// Whether the request could be a pre-vote.
     pub flags: bool,
 }
 
-/// What the service has read from `applyCh`. A command is its number, or nothing if `Start` never got it.
+/// A message from `applyCh`. `command` is `None` if the value was never passed to `Start`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct ApplyMessage {
     pub index: i64,
     pub command: Option<u64>,
-    /// Present for a snapshot: its commands, unless its bytes are not the service's.
+    /// Present for a snapshot: its commands, or `Some(None)` if its bytes did not come from a call of
+    /// `Snapshot`.
     #[serde(deserialize_with = "read_present")]
     pub restore: Option<Option<Vec<Option<u64>>>>,
     pub at: String,
@@ -117,19 +118,19 @@ pub struct MemoryChange {
     pub commit_index: i64,
     pub next_index: Vec<i64>,
     pub match_index: Vec<i64>,
-    /// How many entries of the last report come before `entries`.
+    /// How many entries of the previously reported log are unchanged. `entries` follows them.
     pub kept: u64,
     pub entries: Vec<KitEntry>,
 }
 
-/// Its command is 0 if `Start` never got it.
+/// A log entry of a Go solution. `command` is 0 if the value was never passed to `Start`.
 #[derive(Clone, Copy, Debug, Deserialize)]
 pub struct KitEntry {
     pub term: i64,
     pub command: u64,
 }
 
-/// The longest wait for a lock.
+/// A goroutine's wait for a lock, with the source lines involved.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LockWait {
@@ -187,6 +188,7 @@ impl Kit {
         let mut answer: KitAnswer = serde_json::from_str(&text)
             .map_err(|why| unusable(format!("The program wrote `{}` ({why})", excerpt(&text))))?;
         self.is_broken = false;
+
         let Some(Panic { kind, text, trace }) = answer.error.take() else { return Ok(answer) };
         let lines = [text.chars().take(PRINTED_MAX).collect()].into_iter().chain(trace);
         let check = if kind == "panic" { Check::HandlerFails } else { Check::Protocol };

@@ -1,4 +1,4 @@
-//! A server's state in the judge's terms, from its fields and from what it has told others.
+//! Infers a Go server's Raft state from its struct fields and from the messages that it has sent.
 
 use super::kit::MemoryChange;
 use super::messages::{empty_disk, read_entry, unsigned};
@@ -6,7 +6,7 @@ use crate::raft::{Body, Durable, HardState, Index, Log, Message, RoleName, Serve
 use crate::step::State;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The fields of a server or of its disk, as the kit last read them.
+/// The Raft fields of a Go server's memory or disk, as last reported.
 pub struct Memory {
     pub fields: MemoryChange,
     pub log: Log,
@@ -32,11 +32,11 @@ impl Memory {
     }
 }
 
-/// What the messages of a run show of its elections. Solutions name their roles in any way, and keep all sorts of
-/// things in votedFor, so neither is taken on trust.
+/// The votes and leaders observed in a run. Solutions name their roles freely, and store other things in
+/// votedFor, so neither field is trusted.
 #[derive(Default)]
 pub struct Elections {
-    /// Each voter's term and candidate.
+    /// The votes cast, as (voter, term, candidate).
     votes: BTreeSet<(ServerId, Term, ServerId)>,
     leaders: BTreeSet<(Term, ServerId)>,
 }
@@ -64,11 +64,11 @@ impl Elections {
         self.votes.insert((candidate, term, candidate));
     }
 
-    /// The vote that a server has cast in its term, as far as its memory still shows it.
+    /// Returns the vote that a server was seen to cast in its term, if its votedFor still reflects it.
     fn read_vote(&self, voter: ServerId, memory: &Memory) -> Option<ServerId> {
         let (term, noted) = (memory.term(), memory.vote()?);
         let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
-        // Some note the term's leader as their vote, which keeps them from voting again.
+        // Some solutions overwrite votedFor with the term's leader, which also prevents a second vote.
         let replaced = || {
             ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted))
         };
@@ -97,7 +97,7 @@ impl Elections {
         }
     }
 
-    /// Whether a server has begun a term of its own, even if its requests are still to come.
+    /// Whether a server has started an election, even if it has not sent its requests yet.
     pub fn stands(server: ServerId, memory: &Memory, before: Term, received: Option<&Message>) -> bool {
         let is_told = received.is_some_and(|message| message.term == memory.term() && !message.is_unknown());
         memory.term() > before && !is_told && memory.vote() == Some(server)

@@ -1,4 +1,4 @@
-//! The solution's commands and messages in the world's terms.
+//! Converts a Go solution's commands and RPCs into the simulator's types.
 
 use super::kit::{KitEntry, KitMessage};
 use crate::kv::{Command, Op};
@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::sync::Arc;
 
-/// A command is a number, as in the course's tests.
+/// Returns the operation for a command, which is a plain number as in MIT's tests.
 pub fn command_op(number: u64) -> Op {
     Op::Submit { text: number.to_string() }
 }
@@ -29,7 +29,7 @@ pub fn empty_disk(servers: u8) -> Durable {
     Durable::new(Configuration::of_first(servers))
 }
 
-/// Some solutions write -1 where the paper has 0.
+/// Maps negative numbers to 0, since some solutions write -1 where the paper has 0.
 pub fn unsigned(number: i64) -> u64 {
     number.try_into().unwrap_or(0)
 }
@@ -42,18 +42,18 @@ pub fn read_entry(entry: &KitEntry) -> Entry {
 /// A message that a server has sent.
 pub struct SentMessage {
     pub mail: Mail,
-    /// Who waits for the call's outcome.
+    /// The server that made the call and waits for its outcome.
     pub caller: ServerId,
     /// False once the caller has crashed.
     pub is_awaited: bool,
-    /// The line of the call.
+    /// The source location of the call.
     pub at: String,
-    /// Whether it may be a pre-vote, which the judge need not understand.
+    /// Whether the RPC may be a pre-vote, which is allowed to be unrecognised.
     pub is_flagged: bool,
 }
 
 impl SentMessage {
-    /// `own_term` stands in for a term that the kit can't find.
+    /// Decodes a request or reply. `own_term` is used if the message has no recognisable term.
     pub fn read(
         sent: KitMessage,
         from: ServerId,
@@ -92,7 +92,8 @@ fn read_number(fields: &Map<String, Value>, name: &str) -> Option<u64> {
     fields.get(name)?.as_i64().map(unsigned)
 }
 
-/// An entry's place. The placeholder at index 0 may have any term.
+/// Reads an entry's index and term. The term of the placeholder at index 0 counts as 0, whatever the solution
+/// uses.
 fn read_place(fields: &Map<String, Value>, index: &str, term: &str) -> Option<(Index, Term)> {
     let (index, term) = (read_number(fields, index)?, read_number(fields, term)?);
     Some((Index(index), Term(if index == 0 { 0 } else { term })))

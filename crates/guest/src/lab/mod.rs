@@ -1,8 +1,8 @@
 //! Tests a solution of MIT's Go lab (`docs/go-lab.md`), which the kit in `kits/go` runs in virtual time.
 //!
-//! All servers are the student's, and their messages stay in the kit. So a *black box* needs no names of fields: it
-//! shows only its term, whether it leads, and what it applies. Where the kit can read a server's memory, the judge
-//! of steps is asked too.
+//! All servers are the student's, and their messages stay in the Go process. So a solution can be tested as a
+//! *black box*, which shows only its term, whether it leads, and what it applies. If its state fields can be
+//! identified, each step is also checked against Figure 2.
 
 mod applied;
 mod calibration;

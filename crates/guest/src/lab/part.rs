@@ -1,11 +1,11 @@
-//! The parts of the lab.
+//! The four parts of MIT's Raft lab.
 
-/// Each part adds to those before it.
+/// A part of MIT's Raft lab. Each builds on those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabPart {
-    /// Elections.
+    /// Leader election.
     A = 1,
-    /// The log.
+    /// Log replication.
     B,
     /// Persistence.
     C,
@@ -17,7 +17,7 @@ impl LabPart {
     /// All parts, in order.
     pub const ALL: [LabPart; 4] = [LabPart::A, LabPart::B, LabPart::C, LabPart::D];
 
-    /// What its storms add.
+    /// Describes what this part's tests add to those of the earlier parts.
     #[must_use]
     pub fn task(self) -> &'static str {
         match self {

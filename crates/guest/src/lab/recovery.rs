@@ -1,4 +1,4 @@
-//! What a solution has to achieve on a healthy network, and the deadlock that may keep it from that.
+//! Checks that a Go solution makes progress once the network has healed, and detects deadlocks.
 
 use super::findings::LabFinding;
 use super::part::LabPart;
@@ -10,8 +10,8 @@ use crate::recovery::{ENTRY_US, SECOND_US, in_office, keep_leader, with_a_leader
 use crate::sim::Action;
 use crate::words::concat_text;
 
-// These times are for the paper's scale.
-/// How often a command is given again, as the course's tester does.
+// These times suit the paper's election timeouts, and are scaled to the solution's.
+/// The interval at which a command is retried, as MIT's tester does.
 const RETRY_US: u64 = SECOND_US;
 /// A wait for a lock that lasts this long on a healthy network is a deadlock.
 const DEADLOCK_US: u64 = 4 * SECOND_US;
@@ -25,17 +25,20 @@ pub fn recover(trial: &mut LabTrial, part: LabPart) {
     } else {
         replicate(trial);
     }
+
+    // A deadlock explains a stall better, so it takes precedence.
     let stall = trial.host().findings.end.take_if(|end| end.finding.kind == Kind::Stall);
     find_deadlock(trial);
     stall.into_iter().for_each(|stall| trial.host().findings.add(stall));
 }
 
-/// A new command has to be applied on all servers.
+/// Submits a command, and reports a stall unless all servers apply it, or a retry, in time.
 pub fn replicate(trial: &mut LabTrial) {
     with_a_leader(trial, |trial, leader| {
         let timing = trial.timing();
         let commands = trial.actions.iter().filter(|it| matches!(it.action, Action::Propose { .. })).count();
         let patience_us = timing.long(5 * SECOND_US) + timing.short(ENTRY_US) * commands as u64;
+
         let first = propose(trial, leader);
         for _ in 0..patience_us.div_ceil(timing.long(RETRY_US)) {
             let stayed =
@@ -45,6 +48,7 @@ pub fn replicate(trial: &mut LabTrial) {
             }
             propose(trial, leader);
         }
+
         let (behind, seconds) = (list_behind(trial, first), patience_us.div_ceil(SECOND_US));
         let server =
             if behind.contains(&leader) { leader } else { behind.first().copied().unwrap_or(leader) };
@@ -63,7 +67,7 @@ pub fn replicate(trial: &mut LabTrial) {
     });
 }
 
-/// The servers that have applied no command from this number on.
+/// Returns the servers that have applied no command numbered `first` or higher.
 fn list_behind(trial: &LabTrial, first: u64) -> Vec<ServerId> {
     let host = trial.host();
     let index = host.applied.find_from(first);
@@ -79,6 +83,7 @@ fn find_deadlock(trial: &mut LabTrial) {
     if earlier.is_empty() {
         return;
     }
+
     trial.pass(trial.timing().long(DEADLOCK_US));
     if let Some((server, wait)) = list_waits(trial).into_iter().find(|wait| earlier.contains(wait)) {
         let sentence =

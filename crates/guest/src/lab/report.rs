@@ -1,4 +1,4 @@
-//! A failed run in the student's terms.
+//! Writes the report of a Go solution's failed run, with the student's source lines and server numbers.
 
 use super::findings::LabFinding;
 use super::host::{LabHost, LabTurn};
@@ -23,7 +23,7 @@ fn add_quote(mut verdict: Verdict, quote: &str) -> Verdict {
     verdict
 }
 
-/// A finding for a terminal.
+/// Formats a finding for a terminal, with servers numbered from 0.
 pub fn write_verdict(found: &LabFinding) -> Verdict {
     add_quote(Verdict::with_names(&found.finding, &LabServerNames), &found.quote)
 }
@@ -63,7 +63,7 @@ fn find_cause<'a>(host: &'a LabHost, end: &LabFinding) -> Option<&'a LabFinding>
     host.findings.broken.last().filter(|_| needs_cause)
 }
 
-/// The step of the cause, and the last steps of the accused server.
+/// Selects the steps to show: that of the likely cause, and the last ones of the server at fault.
 fn choose_turns<'a>(host: &'a LabHost, end: &LabFinding, cause: Option<&LabFinding>) -> Vec<&'a LabTurn> {
     let is_accused = |turn: &&LabTurn| end.finding.server.is_none_or(|server| turn.step.server == server);
     let mut turns: Vec<&LabTurn> = host.turns.iter().rev().filter(is_accused).take(STEPS_SHOWN).collect();
@@ -86,7 +86,8 @@ fn write_line(host: &LabHost, LabTurn { step, lines, .. }: &LabTurn, names: &dyn
         }
         input => script::input(server, input, Naming::Protocol).into(),
     };
-    // The student's lines say more than the judge's word for a save.
+
+    // Omit the generic "saves", since `lines` has it with the source location.
     let effects = step.effects.iter().filter(|effect| !matches!(effect, Effect::Save(_))).cloned().collect();
     let step = &Step { effects, ..step.clone() };
     let mut outcome: Vec<Arg> = lines.iter().cloned().map(Arg::from).collect();

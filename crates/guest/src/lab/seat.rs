@@ -1,4 +1,5 @@
-//! One server of a solution since its start: its steps for the judge, and its state for the world.
+//! Tracks one server of a Go solution since its last start, and converts its answers into checkable steps and
+//! simulator state.
 
 use super::applied::AppliedCommands;
 use super::kit::{KitAnswer, PublicState};
@@ -22,15 +23,17 @@ pub struct LabSeat {
     state: State,
     ledger: Ledger,
     steps: u64,
-    /// The last term in which it has asked for votes.
+    /// The term in which the server last asked for votes, until it wins.
     candidacy: Option<Term>,
-    /// The last term whose leader it has heard, and that leader.
+    /// The latest term in which the server heard from a leader, and that leader.
     heard: Option<(Term, ServerId)>,
-    /// The line that saved last.
+    /// The source location that last persisted state.
     saved_at: Option<String>,
-    /// When its next timer is due, when it was last woken, and for when the world's timer is set.
+    /// When the solution's next timer is due.
     pub due_us: Option<u64>,
+    /// When the server was last woken.
     pub woken_us: u64,
+    /// When the simulator will wake the server next.
     pub timer_us: Option<u64>,
 }
 
@@ -58,12 +61,12 @@ impl LabSeat {
         &self.state
     }
 
-    /// Its term after an answer.
+    /// Returns the server's term after this answer.
     pub fn term(&self, answer: &KitAnswer) -> Term {
         Term(unsigned(answer.state.unwrap_or(self.public).term))
     }
 
-    /// Takes over an answer.
+    /// Updates the tracked state from the Go process's answer, and returns the step that the server took.
     pub fn step(
         &mut self,
         input: Input,
@@ -74,11 +77,13 @@ impl LabSeat {
     ) -> Step {
         let (server, term) = (self.server, self.term(answer));
         let received = if let Input::Message(mail) = &input { Some(&mail.message) } else { None };
+
         self.steps += 1;
         self.due_us = answer.wake_us;
         self.public = answer.state.unwrap_or(self.public);
         self.saved_at = answer.saved.clone().or(self.saved_at.take());
         answer.memory.take().into_iter().for_each(|change| self.memory.update(change));
+
         sent.iter().for_each(|mail| elections.note_sent(&mail.message));
         let asks =
             |mail: &Mail| matches!(mail.message.body, Body::RequestVote { .. }) && mail.message.term == term;
@@ -96,10 +101,12 @@ impl LabSeat {
             self.candidacy = None;
             elections.note_leader(term, server);
         }
+
         let disk = elections.read_disk(server, &self.disk);
         answer.disk.take().into_iter().for_each(|change| self.disk.update(change));
         let save = answer.saved.is_some().then(|| Effect::Save(elections.read_disk(server, &self.disk)));
         let effects = save.into_iter().chain(sent.into_iter().map(Effect::Send)).collect();
+
         let after = self.read_state(term, elections);
         let before = std::mem::replace(&mut self.state, after.clone());
         Step { server, number: self.steps, at_us, input, before, after, disk, effects }
@@ -114,7 +121,7 @@ impl LabSeat {
         State { term, ..elections.read_state(self.server, role, &self.memory) }
     }
 
-    /// Why the judge can't follow this step.
+    /// Returns the reason why this step can't be checked against Figure 2, if there is one.
     pub fn find_obstacle(&self, answer: &KitAnswer, step: &Step, is_handling: bool) -> Option<String> {
         let is_late = matches!(step.input, Input::Message(_)) && is_handling;
         Some(match answer.missing.first() {
@@ -130,7 +137,7 @@ impl LabSeat {
         })
     }
 
-    /// The findings of a step that count in the lab.
+    /// Checks a step against Figure 2, and returns its first error and its notes.
     pub fn judge(
         &mut self,
         step: &Step,
@@ -139,17 +146,20 @@ impl LabSeat {
         committed: Index,
         elections: &Elections,
     ) -> Vec<Finding> {
-        // What a server starts with is what the kit takes for its disk.
+        // A start can't be checked: the disk's content is itself inferred from the state in which a server
+        // starts.
         if matches!(step.input, Input::Start) {
             return Vec::new();
         }
-        // A goroutine may send or repeat a request long after it was made.
+
+        // Ignore requests of other terms: a goroutine may send or repeat a request long after it was built.
         let is_old = |mail: &Mail| mail.message.is_request() && mail.message.term != step.after.term;
         let mut step = step.clone();
         step.effects.retain(|effect| match effect {
             Effect::Send(mail) => !is_old(mail),
             effect => matches!(effect, Effect::Save(_)),
         });
+
         let (uses, naming) = Default::default();
         let context = Context {
             servers,
@@ -164,7 +174,8 @@ impl LabSeat {
         let judged = JudgedStep { step: &step, confirmed: self.ledger.term.verified, elections };
         let findings = judge(&step, context, &mut self.ledger).into_iter().filter_map(|it| judged.weigh(it));
         let findings = findings.chain(find_unsaved_win(&step).filter(|_| saves));
-        // The judge lists causes before their consequences.
+
+        // Keep only the first error, since causes are listed before their consequences.
         let (mut errors, notes): (Vec<_>, Vec<_>) = findings.partition(|finding| finding.kind == Kind::Error);
         errors.truncate(1);
         errors.into_iter().chain(notes).map(|finding| self.add_save_line(finding)).collect()
@@ -186,7 +197,7 @@ impl LabSeat {
         finding
     }
 
-    /// Its state, as a change to what the world has.
+    /// Returns the server's state, as a change to the simulator's copy in `mirror`.
     pub fn report(
         &self,
         mirror: &Server,
@@ -199,6 +210,7 @@ impl LabSeat {
             .heard
             .filter(|(term, _)| *term == state.term && !self.is_black_box)
             .map(|(_, leader)| leader);
+
         let log = if self.is_black_box { applied.log(server) } else { state.log.clone() };
         let applied = if self.is_black_box {
             log.last_index()
@@ -207,7 +219,8 @@ impl LabSeat {
         };
         let mut effects: Vec<_> =
             (mirror.applied.0 + 1..=applied.0).map(|index| raft::Effect::Apply(Index(index))).collect();
-        // Until the part with crashes, all is saved for the solution.
+
+        // Until part C, which has crashes, the solution's state is saved automatically.
         let disk = match saves {
             true => elections.read_disk(server, &self.disk),
             false => Durable { hard: state.hard(), log: state.log.clone(), snapshot: None, torn: None },
@@ -221,6 +234,7 @@ impl LabSeat {
                 log: written,
             }));
         }
+
         let progress = |peer| {
             let index = |indexes: &std::collections::BTreeMap<ServerId, i64>| {
                 indexes.get(&peer).map(|it| Index(unsigned(*it)))
@@ -235,6 +249,7 @@ impl LabSeat {
         } else {
             Default::default()
         };
+
         Report {
             role: if leader.is_some() && !state.leads() { RoleName::Follower } else { state.role },
             hard: HardState { term: state.term, voted_for: state.vote },
@@ -248,7 +263,7 @@ impl LabSeat {
     }
 }
 
-/// A candidate's own vote counts once it wins, so by then it has to be saved.
+/// Reports a server that became leader without having persisted its vote for itself.
 fn find_unsaved_win(step: &Step) -> Option<Finding> {
     let (server, term) = (step.server, step.after.term);
     let is_saved = step.disk_after().hard == HardState { term, voted_for: Some(server) };

@@ -1,7 +1,7 @@
-//! Which of the judge's findings count in the lab.
+//! Decides which deviations from Figure 2 are errors in a Go solution.
 //!
-//! Only its own kind talks to a solution, and the judge sees no timers. So a finding is an error only if the step
-//! itself puts safety at risk. Whether the cluster makes progress shows when a storm is over.
+//! A solution only talks to copies of itself, and its timers are not visible. So a finding is an error only
+//! if the step itself endangers safety. Liveness is checked at the end of each fault run.
 
 use super::memory::Elections;
 use crate::checks::{Check, Cost, Kind};
@@ -9,19 +9,20 @@ use crate::judge::Finding;
 use crate::raft::{AppendOutcome, Body, Index, Message};
 use crate::step::{Input, Step, common_prefix};
 
-/// A step with what was known before it.
+/// A step, with the earlier observations that decide how severe its findings are.
 pub struct JudgedStep<'a> {
     pub step: &'a Step,
-    /// How far the server had confirmed the log of its term's leader.
+    /// The index up to which the server had acknowledged the current leader's log before the step.
     pub confirmed: Index,
     pub elections: &'a Elections,
 }
 
 impl JudgedStep<'_> {
-    /// The finding as an error or a note, or nothing if it can't be trusted.
+    /// Classifies a finding as an error or a note. `None` if the check is unreliable for Go solutions.
     pub fn weigh(&self, mut finding: Finding) -> Option<Finding> {
         let step = self.step;
-        // A wrong majority explains such a win too, and only drills could tell the two apart.
+        // A wrong majority threshold looks like counting refusals as votes, and random runs can't tell the
+        // two apart.
         finding.doubt += 2 * usize::from(finding.check == Check::CountOnlyGranted);
         let is_error = match finding.check {
             Check::TermNeverFalls
@@ -37,12 +38,12 @@ impl JudgedStep<'_> {
             Check::RecordVote | Check::LogUpToDate | Check::LastTermFirst | Check::LengthBreaksTies => {
                 self.grants().then_some(true)?
             }
-            // The judge repeats a wrong matchIndex in every step.
+            // A wrong matchIndex is found again in every step, so count it only when it changes.
             Check::ResetMatchIndex | Check::MatchFromRequest | Check::DropStaleReplies => {
                 (step.wins() || step.before.matched != step.after.matched).then_some(true)?
             }
             Check::StepDownOnHigherTerm => step.after.leads().then_some(true)?,
-            // A vote for the term's leader decides nothing.
+            // A second vote is harmless if it goes to the server that has already won the term.
             Check::OneVotePerTerm => {
                 !step.received().is_some_and(|it| self.elections.has_led(it.term, it.from))
             }
@@ -95,7 +96,7 @@ impl JudgedStep<'_> {
         })
     }
 
-    /// Whether it confirms entries that its log does not have in that place.
+    /// Whether the server acknowledges entries that its log does not have at those indexes.
     fn confirms_falsely(&self) -> bool {
         let Some(Body::AppendEntries { prev_index, prev_term, entries, .. }) =
             self.step.received().map(|it| &it.body)

@@ -1,4 +1,5 @@
-//! Storms for a solution: the random faults of `wavetank fuzz` that labrpc has too, and the recovery after them.
+//! Fault runs ("storms" in reports) for a Go solution: those random faults of `wavetank fuzz` that MIT's
+//! labrpc has too, and then a check of recovery.
 
 use super::host::LabExaminee;
 use super::part::LabPart;
@@ -14,23 +15,25 @@ use crate::sim::{
 };
 use crate::timeline::{Recording, Stamp, Stamped, Start};
 
-/// How long the faults of a storm last, at the paper's time scale.
+/// How long a run injects faults, before scaling to the solution's election timeout.
 pub const STORM_US: u64 = 5 * SECOND_US;
-/// Between the planned faults, the storm looks this often at who leads.
+/// The interval at which commands and extra faults are injected, between the planned faults.
 const TICK_US: u64 = 40_000;
 /// Shrinking ends after this many steps of the solution, which is a few seconds.
 const SHRINK_STEPS_MAX: u64 = 60_000;
 
-/// The trouble of a storm, without the servers' start and without the calm at its end.
+/// The replayable faults of one run, without the servers' start and the final healing.
 #[derive(Clone, Debug)]
 pub struct LabStorm(Recording);
 
-/// Ends the trouble at that time, and says what it was until then or until a finding.
+/// Runs until `end_us` or the first fatal finding, heals all faults, and checks recovery. Returns the faults
+/// that were injected.
 fn finish(trial: &mut LabTrial, part: LabPart, end_us: u64) -> LabStorm {
     trial.pass_to(end_us);
     let end = Stamp { at_us: trial.world.now_us(), k: 0 };
     let setup = trial.world.setup().clone();
     let actions = trial.actions.iter().skip(setup.servers.into()).cloned().collect();
+
     for action in calm(&trial.world) {
         trial.act(trial.timing().action(action));
     }
@@ -38,12 +41,12 @@ fn finish(trial: &mut LabTrial, part: LabPart, end_us: u64) -> LabStorm {
     LabStorm(Recording { actions, end, ..Recording::new(setup, Start::Empty) })
 }
 
-/// labrpc delivers no message twice.
+/// Turns off duplication on a link, since MIT's labrpc never delivers a message twice.
 fn without_duplicates(link: Link) -> Link {
     Link { duplicate_ppm: 0, ..link }
 }
 
-/// A planned action as far as a part of the lab has it.
+/// Adapts a planned fault to a part of the lab. `None` if it does not apply to Go solutions.
 fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
     Some(match action {
         Action::Crash { server } if part < LabPart::C => isolate(world, server),
@@ -53,7 +56,7 @@ fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
         }
         Action::SetLink { from, to, link } => Action::SetLink { from, to, link: without_duplicates(link) },
         Action::Submit { .. } | Action::Propose { .. } | Action::Duplicate { .. } => return None,
-        // Only our own server can be told to do these.
+        // Only built-in servers support these actions.
         Action::Fire { .. } | Action::Send { .. } | Action::StepDown { .. } => return None,
         action => action,
     })
@@ -134,7 +137,8 @@ fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
     within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1)
 }
 
-/// Gives leaders commands and ends their terms, since a solution's own timeouts bring few elections.
+/// Injects random commands and faults. It often deposes the leader, since a solution's own timeouts cause few
+/// elections.
 fn tick(trial: &mut LabTrial, part: LabPart) {
     let sampler = TickSampler { seed: trial.world.setup().seed, now_us: trial.world.now_us(), part };
 
@@ -170,14 +174,14 @@ fn tick(trial: &mut LabTrial, part: LabPart) {
     }
 }
 
-/// Cuts a leader off. With `holds`, a reply to it waits until it leads again.
+/// Isolates a leader. With `holds`, one message to it is held back until it leads a later term.
 fn depose(trial: &mut LabTrial, leader: ServerId, holds: bool) {
     let find_reply = |trial: &LabTrial| {
         let mut packets = trial.world.network().packets();
         packets.find(|it| it.name.to.server() == Some(leader) && !it.held).map(|it| it.name)
     };
     if holds && trial.wait(trial.timing().long(TICK_US) / 2, |trial| find_reply(trial).is_some()) {
-        // A replay acts only once an instant is over.
+        // Move past this instant, since a replay applies actions only after all events of their time.
         trial.pass(1);
         find_reply(trial).map(|message| trial.act(Action::Hold { message }));
     }
@@ -189,7 +193,7 @@ fn isolate_only(trial: &mut LabTrial, server: ServerId) {
     trial.act(isolate(&trial.world, server));
 }
 
-/// A message to the leader that was held in one of its earlier terms.
+/// Finds a held-back message of an earlier term to the current leader.
 fn find_stale(trial: &LabTrial) -> Option<PacketName> {
     let leader = &trial.world.leader()?.node;
     let is_stale = |it: &&Packet| matches!(&it.content, Content::Raft(it) if it.to == leader.id() && it.term < leader.term());
@@ -215,6 +219,7 @@ impl LabStorm {
         let options =
             timing.options(Options { link: without_duplicates(setup.options.link), ..Options::default() });
         let mut trial = begin(examinee, &Setup { options, ..setup });
+
         let mut plan = plan.into_iter().peekable();
         for tick_us in (1..=STORM_US / TICK_US).map(|nth| nth * TICK_US) {
             while let Some((at_us, action)) = plan.next_if(|(at_us, _)| *at_us <= tick_us) {
@@ -243,15 +248,16 @@ impl LabStorm {
         self.play(examinee).1
     }
 
-    /// A shorter storm that ends with a finding of this check.
+    /// Returns a shorter run that still ends with a failure of `check`.
     pub fn shrink(self, examinee: LabExaminee, check: Check) -> LabStorm {
         let mut steps = 0;
         let mut attempt = |simpler: &Recording, best: &Recording, _| {
-            // Replays are too slow for plainer options and rounder times.
+            // Only try fewer servers or actions: replays are too slow to also simplify options and times.
             let size = |it: &Recording| (it.setup.servers, it.actions.len());
             if simpler.setup.servers < 3 || size(simpler) >= size(best) {
                 return (None, true);
             }
+
             let (LabStorm(played), trial) = LabStorm(simpler.clone()).play(examinee);
             let host = trial.host();
             steps += host.steps + 100;

@@ -1,4 +1,4 @@
-//! The storms of a part, on all cores, with a result that does not depend on how many there are.
+//! Runs the tests of a part of the Go lab in parallel. The result does not depend on the number of threads.
 
 use super::calibration::{find_obstacle, measure_timing};
 use super::findings::{LabFinding, RunFindings};
@@ -21,33 +21,33 @@ use std::sync::{Arc, Mutex};
 
 type StartProgram<'a> = &'a (dyn Fn() -> Result<Box<dyn Program>, String> + Sync);
 
-/// The tests of one built solution.
+/// The test suite for one compiled Go solution.
 pub struct LabSuite<'a> {
     start: StartProgram<'a>,
     threads: usize,
     fields: BTreeMap<String, String>,
     timing: Timing,
     has_snapshots: bool,
-    /// For each part so far, why it is tested as a black box, if it is.
+    /// For each part probed so far, the reason why it can only be tested as a black box, if any.
     obstacles: Mutex<BTreeMap<LabPart, Option<String>>>,
     idle: Mutex<Vec<Arc<Mutex<Kit>>>>,
 }
 
-/// What the storms of a part came to.
+/// The result of testing one part of the Go lab.
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct LabOutcome {
-    /// The counts and the verdicts.
+    /// The statistics, the notes and any failure.
     pub outcome: Outcome,
-    /// The storm of the failure.
+    /// The seed of the fault run that failed.
     pub storm: Option<u64>,
-    /// How many storms the judge of steps followed to their end.
+    /// The number of runs in which every step was checked against Figure 2.
     pub judged: u64,
-    /// Why it did not follow the others.
+    /// The reason why single steps could not be checked in some runs.
     pub obstacle: Option<String>,
 }
 
-/// What is kept of a storm.
+/// The findings and statistics of one finished fault run.
 struct PlayedStorm {
     findings: RunFindings,
     steps: u64,
@@ -55,12 +55,13 @@ struct PlayedStorm {
 }
 
 impl<'a> LabSuite<'a> {
-    /// How many storms a part has.
+    /// The number of fault runs for each part of the lab.
     pub const STORMS: u64 = 100;
-    /// How long their faults last, at the paper's time scale.
+    /// How long each run injects faults, before scaling to the solution's election timeout.
     pub const STORM_US: u64 = STORM_US;
 
-    /// Tests the programs that `start` gives. `fields` has the paths of state fields with unusual names.
+    /// Creates a suite for the solution that `start` launches. `fields` has the paths of state fields with
+    /// unusual names.
     ///
     /// # Errors
     /// A sentence, if the program does not start.
@@ -81,7 +82,7 @@ impl<'a> LabSuite<'a> {
         self.has_snapshots
     }
 
-    /// Lends a program that is in working order.
+    /// Calls `work` with an idle or new Go process, and keeps the process for reuse unless it broke.
     fn with_kit<T>(
         &self,
         part: LabPart,
@@ -109,8 +110,11 @@ impl<'a> LabSuite<'a> {
         Ok(obstacles.entry(part).or_insert(obstacle).clone())
     }
 
-    /// Plays storms up to the first that a cluster does not survive. Until then, a broken rule may still show its cost.
-    /// `progress` is told how many are done, and says whether to go on. With `shrinks`, a failure is made short.
+    /// Plays the fault runs with these seeds, up to the first fatal finding. A broken rule alone does not
+    /// stop them, so that its consequence can show.
+    ///
+    /// `progress` gets the number of finished runs, and returns whether to continue. With `shrinks`, a
+    /// failing run is minimised.
     ///
     /// # Errors
     /// A sentence, if the program does not start.
@@ -126,6 +130,7 @@ impl<'a> LabSuite<'a> {
         let mut result = LabOutcome { obstacle, ..LabOutcome::default() };
         let (mut errors, mut notes, mut trouble) =
             (Vec::<(u64, LabFinding)>::new(), Vec::<LabFinding>::new(), None);
+
         let play = |seed| {
             self.with_kit(part, is_judged, |examinee| {
                 let trial = LabStorm::draw(examinee, seed).1;
@@ -137,6 +142,7 @@ impl<'a> LabSuite<'a> {
                 }
             })
         };
+
         for_seeds(
             storms.clone(),
             self.threads.min((storms.end - storms.start) as usize),
@@ -147,11 +153,14 @@ impl<'a> LabSuite<'a> {
                 else {
                     return false;
                 };
+
                 let outcome = &mut result.outcome;
                 (outcome.storms, outcome.steps) = (outcome.storms + 1, outcome.steps + steps);
                 outcome.simulated_us += simulated_us;
                 result.judged += u64::from(is_judged && findings.obstacle.is_none());
                 result.obstacle = result.obstacle.take().or(findings.obstacle.clone());
+
+                // Keep the least ambiguous error of each check, and the first note.
                 for error in findings.errors() {
                     errors.retain(|(_, known)| {
                         known.finding.check != error.finding.check
@@ -170,6 +179,7 @@ impl<'a> LabSuite<'a> {
             },
         );
         trouble.map_or(Ok(()), Err)?;
+
         errors.sort_by_key(|(_, error)| (error.rank(), error.finding.doubt));
         result.outcome.notes = notes.iter().map(write_verdict).collect();
         result.outcome.others = errors.iter().skip(1).map(|(_, error)| write_verdict(error)).collect();
@@ -181,7 +191,7 @@ impl<'a> LabSuite<'a> {
         Ok(result)
     }
 
-    /// Tells one solution from another, by what it does in a few storms.
+    /// Returns a fingerprint of the solution's behaviour in a few fault runs.
     ///
     /// # Errors
     /// A sentence, if the program does not start.
@@ -196,16 +206,18 @@ impl<'a> LabSuite<'a> {
     }
 }
 
-/// Plays a failing storm again, up to its finding, for the report.
+/// Replays a failing run up to its finding, this time recording its steps for the report.
 fn show(examinee: LabExaminee, seed: u64, known: &LabFinding, shrinks: bool) -> Failure {
     let (check, test) = (known.finding.check, format!("storm {seed}"));
     if check == Check::Protocol {
         return Failure { verdict: write_verdict(known), test, ..Failure::without_run(&known.finding) };
     }
+
     let examinee = LabExaminee { stops_at: Some(check), ..examinee };
     let storm = LabStorm::draw(examinee, seed).0;
     let storm = if shrinks { storm.shrink(examinee, check) } else { storm };
     let trial = storm.replay(LabExaminee { records: true, ..examinee });
+
     let end = trial.host().findings.end.clone().filter(|end| end.finding.check == check);
     let Some(end) = end else {
         let sentence = format!(

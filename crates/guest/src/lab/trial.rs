@@ -1,4 +1,4 @@
-//! A run of a solution on all servers.
+//! Starts and steers a simulated cluster in which all servers run a Go solution.
 
 use super::host::{LabExaminee, LabHost};
 use super::messages::command_op;
@@ -9,7 +9,7 @@ use crate::trial::{Trial, empty};
 
 pub type LabTrial = Trial<LabHost>;
 
-/// The first command, as in the course's tests.
+/// The number of the first command, as in MIT's tests.
 const FIRST_COMMAND: u64 = 101;
 
 pub fn begin(examinee: LabExaminee, setup: &Setup) -> LabTrial {

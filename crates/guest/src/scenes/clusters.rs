@@ -1,4 +1,4 @@
-//! Whole clusters that have to elect, replicate and recover.
+//! Scenarios in which a whole cluster has to elect a leader, replicate and recover.
 
 use super::start::{guests, mixed, sole_candidate, state};
 use crate::checks::{Check, Cost, Stage};
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 const FIGURE_7: &str = "S1:L8 1114455666 / S2:F8 111445566 / S3:F8 1114 / S4:F8 11144556666 / \
                         S5:F8 111445566677 / S6:F8 1114444 / S7:F8 11122233333";
-/// Part (b), after S5 has crashed.
+/// The state in Figure 8(b) of the paper, after S5 has crashed.
 const FIGURE_8: &str = "S1:F3 12 / S2:F3 12 / S3:F3 1 / S4:F3 1 / S5:x3 13";
 
 fn cluster_size(seed: u64) -> u8 {
@@ -61,6 +61,7 @@ pub fn lost_leaders(examinee: Examinee, seed: u64) -> Trial {
         elect(&mut trial, term);
         trial.act(if crashes { Action::Restart { server } } else { Action::Heal });
     }
+
     keep_leader(&mut trial);
     if let Some(finding) = find_slow_heartbeat(&trial) {
         trial.host().record(finding);
@@ -68,7 +69,8 @@ pub fn lost_leaders(examinee: Examinee, seed: u64) -> Trial {
     trial
 }
 
-/// A leader that lets more than the shortest election timeout pass between two AppendEntries to a server.
+/// Reports a leader that lets more than the shortest election timeout pass between two AppendEntries to a
+/// server.
 fn find_slow_heartbeat(trial: &Trial) -> Option<Finding> {
     let (shortest_us, host) = (trial.timing().shortest_us, trial.host());
     let mut last_us = BTreeMap::new();
@@ -95,7 +97,7 @@ fn find_slow_heartbeat(trial: &Trial) -> Option<Finding> {
     None
 }
 
-/// What goes wrong only here can't harm a larger cluster, so it is a habit.
+/// Tests a cluster of one server. A failure here can't harm a larger cluster, so it is only a note.
 pub fn single_server(examinee: Examinee, seed: u64) -> Trial {
     let mut trial = guests(examinee, 1, seed, Link::default());
     if examinee.stage >= Stage::Commit {
@@ -103,6 +105,7 @@ pub fn single_server(examinee: Examinee, seed: u64) -> Trial {
     } else {
         elect(&mut trial, Term(0));
     }
+
     let finding = trial.host().finding.take_if(|_| !lock(examinee.guest).is_broken);
     if let Some(finding) = finding {
         let said = say!("verdict-single-server", what = Verdict::of(&finding).sentence);
@@ -126,7 +129,8 @@ pub fn repairs(examinee: Examinee, seed: u64) -> Trial {
     trial
 }
 
-/// The servers with the oldest entries come back when much is committed, and only their own kind repairs them.
+/// Two followers of Figure 7 restart after much is committed, and a leader of the tested implementation must
+/// repair their logs.
 pub fn own_repairs(examinee: Examinee, seed: u64) -> Trial {
     let mut trial = mixed(examinee, seed, &state(FIGURE_7), ServerSet::first(7));
     let late = ServerSet::first(7).minus(ServerSet::first(5));
@@ -139,7 +143,8 @@ pub fn own_repairs(examinee: Examinee, seed: u64) -> Trial {
     trial
 }
 
-/// The guest copies entry 2 to a majority, and must not commit it for that.
+/// Figure 8 of the paper: the server under test copies entry 2, of an old term, to a majority, which must not
+/// commit it.
 pub fn figure_8(examinee: Examinee, seed: u64) -> Trial {
     let mut trial = sole_candidate(examinee, seed, &state(FIGURE_8));
     keep_leader(&mut trial);
@@ -158,7 +163,7 @@ pub fn bare_majority(examinee: Examinee, seed: u64) -> Trial {
     trial
 }
 
-/// The properties judge whether what the clients saw is linearizable.
+/// Runs clients while leaders are isolated. The property checker verifies that their history is linearizable.
 pub fn clients(examinee: Examinee, seed: u64) -> Trial {
     let mut trial = guests(examinee, cluster_size(seed), seed, Link::default());
     trial.act(Action::Workload(Workload {
@@ -168,6 +173,7 @@ pub fn clients(examinee: Examinee, seed: u64) -> Trial {
         keys: 2,
         ..Workload::default()
     }));
+
     for _ in 0..2 {
         trial.pass(examinee.timing.long(SECOND_US / 2));
         let Some(leader) = elect(&mut trial, Term(0)) else { return trial };
@@ -175,16 +181,19 @@ pub fn clients(examinee: Examinee, seed: u64) -> Trial {
         trial.pass(examinee.timing.long(SECOND_US));
         trial.act(Action::Heal);
     }
+
     trial.act(Action::Workload(Workload::none()));
     replicate(&mut trial, true);
     trial
 }
 
-/// The same election and write for 40 seeds in a row. Each crashes all servers after another step.
+/// Crashes all servers during an election and a write. Each block of 40 seeds shares one run, and crashes it
+/// at 40 successive steps.
 pub fn crash(examinee: Examinee, seed: u64) -> Trial {
     let mut trial = guests(examinee, 3, seed / 40, Link::default());
     trial.act(Action::submit(Op::put("x", "1")));
     trial.wait(examinee.timing.long(2 * SECOND_US), |trial| trial.host().turns.len() as u64 > 3 + seed % 40);
+
     for server in trial.world.ids() {
         trial.act(Action::Crash { server });
         trial.act(Action::Restart { server });

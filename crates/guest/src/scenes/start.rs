@@ -1,4 +1,4 @@
-//! The clusters with which scenes begin, at the guest's time scale.
+//! Builds the clusters with which scenarios begin, scaled to the tested server's election timeout.
 
 use crate::host::Examinee;
 use crate::raft::{ServerSet, TimerRange};
@@ -22,7 +22,7 @@ pub fn guests(examinee: Examinee, servers: u8, seed: u64, link: Link) -> Trial {
     Trial::new(examinee, &setup, &empty(servers), ServerSet::first(servers), false)
 }
 
-/// S1 is the guest, and our servers never time out.
+/// Starts a cluster in which only S1, the server under test, can time out.
 pub fn sole_candidate(examinee: Examinee, seed: u64, start: &[Shorthand]) -> Trial {
     let election = TimerRange { min_us: 600 * SECOND_US, max_us: 600 * SECOND_US };
     let options = Options { election, ..examinee.timing.options(Options::default()) };

@@ -1,4 +1,4 @@
-//! The editor (`static/write/editor.js`), kept equal to the code in the store.
+//! Mounts the code editor (`static/write/editor.js`), and keeps its text in sync with the stored code.
 
 use super::run::WriteScreen;
 use super::store::TestOutcome;
@@ -18,7 +18,7 @@ fn line_of(code: &str, method: &str) -> Option<u32> {
     (1..).zip(code.lines()).find(|(_, line)| defines(line)).map(|(number, _)| number)
 }
 
-/// `shown` follows the editor's text.
+/// Creates the editor inside `parent`. Every edit updates `shown` and the stored code.
 fn create(screen: &WriteScreen, parent: &NodeRef, shown: Rc<RefCell<String>>) -> Option<CodeEditor> {
     let language = screen.language();
     shown.replace(screen.shown_code());
@@ -30,6 +30,7 @@ fn create(screen: &WriteScreen, parent: &NodeRef, shown: Rc<RefCell<String>>) ->
         "readOnly": screen.store.read().linked.is_some(),
     });
     let options: EditorOptions = js_sys::JSON::parse(&options.to_string()).ok()?.unchecked_into();
+
     let code = Rc::clone(&screen.code);
     let edit =
         move |text: String| code.update(|code| code.edit(language, &shown.replace(text.clone()), &text));
@@ -39,13 +40,14 @@ fn create(screen: &WriteScreen, parent: &NodeRef, shown: Rc<RefCell<String>>) ->
     create_editor(&parent.get()?, &options).ok()
 }
 
-/// Keeps an editor in the element that gets the returned reference.
+/// Mounts a code editor in the element to which the returned reference is attached.
 #[hook]
 pub fn use_editor(screen: &WriteScreen) -> NodeRef {
     let parent = use_node_ref();
     let editor = use_mut_ref(|| None);
     let shown = use_mut_ref(String::new);
     let store = screen.store.read();
+
     // Another language, or code from a link, needs another editor.
     let kind = (store.language(), store.linked.is_some());
     let captured = (screen.clone(), parent.clone(), editor.clone(), shown.clone());
@@ -54,6 +56,7 @@ pub fn use_editor(screen: &WriteScreen) -> NodeRef {
         editor.replace(create(&screen, &parent, shown));
         move || editor.take().iter().for_each(CodeEditor::remove)
     });
+
     let first_line = line_of(&screen.shown_code(), store.handler());
     let with_editor = move |call: &dyn Fn(&CodeEditor)| editor.borrow().iter().for_each(call);
     let [set_value, show_line, mark_line] = [(); 3].map(|()| with_editor.clone());
@@ -64,9 +67,11 @@ pub fn use_editor(screen: &WriteScreen) -> NodeRef {
             set_value(&|editor| editor.set_value(&code));
         }
     });
+
     use_effect_with((kind, store.stage), move |_| {
         show_line(&|editor| editor.show_line(first_line.unwrap_or(0)))
     });
+
     let line = match &store.outcome {
         TestOutcome::Failed(report) => report.line,
         TestOutcome::Stopped(_, line) => *line,

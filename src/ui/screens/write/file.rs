@@ -1,4 +1,4 @@
-//! The code as a file or a link, in and out, and its earlier versions.
+//! The editor's file menu: opens, downloads and shares the learner's code, and restores earlier versions.
 
 use super::run::WriteScreen;
 use crate::grading::servers::{CODE_MAX, checked};
@@ -29,7 +29,7 @@ pub fn open_own(screen: &WriteScreen, language: Language) {
     }
 }
 
-/// Makes this the learner's code. What was there stays as an earlier version.
+/// Replaces the learner's code, and keeps the old code as an earlier version.
 pub fn adopt(screen: &WriteScreen, language: Language, code: &str) {
     screen.code.update(|store| store.adopt(language, code));
     show_replaced(screen, language);
@@ -40,7 +40,8 @@ pub fn show_replaced(screen: &WriteScreen, language: Language) {
     screen.page.tank().notify(Tone::Note, say!("write-replaced", file = language.file));
 }
 
-/// Opens the first of these files that is not the kit.
+/// Opens the first of these files in the editor, passing over the support library (`wavetank.py` or
+/// `wavetank.mjs`).
 pub fn open_files(page: &Page, files: Vec<File>) {
     let screen = WriteScreen::new(page.clone());
     let tank = page.tank();
@@ -61,7 +62,7 @@ pub fn open_files(page: &Page, files: Vec<File>) {
 }
 
 fn download(screen: &WriteScreen) {
-    // With a known type, a browser may add that type's ending to the name.
+    // With a more specific MIME type, a browser may append that type's extension to the name.
     if files::offer_as(&screen.shown_code().into(), "application/octet-stream", screen.language().file)
         .is_err()
     {

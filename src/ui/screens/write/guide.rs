@@ -1,4 +1,4 @@
-//! What helps with a stage: its lines of Figure 2, its lesson, hints, and our part for it.
+//! The help for a stage of the course: its rules from Figure 2, its lesson, hints, and our solution.
 
 use super::file::show_replaced;
 use super::run::WriteScreen;
@@ -14,14 +14,15 @@ use yew::prelude::*;
 /// The lesson that teaches each stage.
 const LESSONS: [&str; 7] = ["votes", "split", "majority", "repair", "commit", "disk", "figure-8"];
 
-/// A text whose names of code stand in backticks.
+/// Draws a text, with the parts between backticks as code.
 pub fn prose(text: &str) -> Html {
     let part =
         |(at, part): (usize, &str)| if at % 2 == 1 { element("code", part) } else { part.to_owned().into() };
     join(text.split('`').enumerate().map(part).collect())
 }
 
-/// The items of a list, with the names of the learner's language.
+/// Draws the `|`-separated items of a message, with field names spelled as in the learner's programming
+/// language.
 fn items(screen: &WriteScreen, list: Said) -> Vec<Html> {
     list.format_with(&Naming::of(screen.language().name)).split(" | ").map(prose).collect()
 }
@@ -36,7 +37,7 @@ fn take_part(screen: &WriteScreen) {
     show_replaced(screen, language);
 }
 
-/// Each hint is folded into the one before it, and our part comes after the first.
+/// Draws the hints as nested collapsible sections. The first also has the button that inserts our solution.
 fn hints(screen: &WriteScreen, stage: Stage) -> Html {
     let hints = items(screen, say!("course-hints", stage = number(stage)));
     let can_skip = stage != Stage::Storm;
@@ -52,7 +53,7 @@ fn hints(screen: &WriteScreen, stage: Stage) -> Html {
     })
 }
 
-/// The guide to the open stage.
+/// Draws the rules, the lesson link and the hints for a stage of the course.
 pub fn guide(screen: &WriteScreen, stage: Stage) -> Html {
     let page = screen.page.clone();
     let onclick = move |_: MouseEvent| page.open_lesson(LESSONS[stage as usize - 1], 0);

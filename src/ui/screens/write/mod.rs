@@ -1,4 +1,4 @@
-//! *Write your own*: a learner's code beside the stages of the course, and beside the judge's verdict.
+//! The screen *Write your own*, where a learner writes a Raft server in stages and tests it.
 
 mod editor;
 mod file;

@@ -1,4 +1,4 @@
-//! The picture of a verdict: logs before and after a step, aligned by index.
+//! Draws a failed test: the server's log before and after the faulty step, aligned by index.
 
 use super::guide::prose;
 use crate::i18n::say;
@@ -14,7 +14,7 @@ use wavetank_guest::Naming;
 use wavetank_guest::picture::{Cell as VerdictCell, Part, Row};
 use yew::prelude::*;
 
-/// The most rows and columns, whatever the sandbox sends.
+/// The most rows and columns that are drawn, since the data comes from the untrusted sandbox.
 const SIZE_MAX: usize = 12;
 /// The width for which the logs are drawn. A narrower panel scales them.
 const WIDTH: f64 = 440.0;
@@ -51,7 +51,8 @@ fn read_cells(row: &Row, indexes: &RangeInclusive<u64>) -> Vec<Cell> {
     .collect()
 }
 
-/// The input as a piece of log, if it is an AppendEntries whose condition is among the columns or before the first entry.
+/// Returns the received AppendEntries for drawing beside the log. `None` for other inputs, or if prevLogIndex
+/// is neither 0 nor a visible column.
 fn read_piece(before: &Row, input: &Row, indexes: &RangeInclusive<u64>) -> Option<LogPiece> {
     let (prev, prev_term) = input.prev.filter(|(prev, _)| *prev == 0 || indexes.contains(prev))?;
     let own_term = before.cells.iter().find(|cell| cell.index == prev).map(|cell| cell.term);
@@ -60,7 +61,7 @@ fn read_piece(before: &Row, input: &Row, indexes: &RangeInclusive<u64>) -> Optio
     Some(LogPiece { from: None, prev_index: Index(prev), prev_term, own_term, entries, is_accepted })
 }
 
-/// The rows. What the step has changed is marked.
+/// Draws the rows of a failure, and highlights the values that the step changed.
 pub fn picture(rows: &[Row], naming: Naming) -> Html {
     let rows = &rows[..rows.len().min(SIZE_MAX)];
     let prevs = rows.iter().filter_map(|row| Some(row.prev?.0));
@@ -69,11 +70,13 @@ pub fn picture(rows: &[Row], naming: Naming) -> Html {
     let all = all.filter(|index| (1..u64::from(u32::MAX)).contains(index));
     let first = all.clone().min();
     let indexes = first.unwrap_or(1)..=all.max().unwrap_or(0).min(first.unwrap_or(1) + SIZE_MAX as u64 - 1);
+
     let logs: Vec<_> = rows.iter().map(|row| make_row(row.server, read_cells(row, &indexes))).collect();
     let columns = fit_columns(&logs, indexes.clone(), WIDTH);
     let input = rows.iter().find(|row| row.part == Part::Input);
     let before =
         rows.iter().find(|row| row.part == Part::Before).map(|row| facts(row, naming)).unwrap_or_default();
+
     let row = |(row, log): (&Row, &Rc<_>)| {
         let part = match row.part {
             Part::Before => "before",
@@ -86,6 +89,7 @@ pub fn picture(rows: &[Row], naming: Naming) -> Html {
             let is_new = row.part == Part::After && !before.contains(fact);
             element(if is_new { "mark" } else { "span" }, fact)
         };
+
         let piece =
             input.filter(|_| row.part == Part::Before).and_then(|input| read_piece(row, input, &indexes));
         let deleted = row.cells.iter().filter(|cell| cell.is_deleted).take(SIZE_MAX);
@@ -98,6 +102,7 @@ pub fn picture(rows: &[Row], naming: Naming) -> Html {
         let has_log =
             row.part != Part::Input && (!row.cells.is_empty() || piece.is_some() && first.is_some());
         let lines = join(row.lines.iter().take(SIZE_MAX).map(|line| around("p", "", prose(line))).collect());
+
         html! {
             <div class="write-row" data-part={part}>
                 <h3>{ say!("write-row", part, server = row.server).to_string() }</h3>
@@ -112,6 +117,7 @@ pub fn picture(rows: &[Row], naming: Naming) -> Html {
             </div>
         }
     };
+
     let has_list = rows.iter().any(|row| row.lists_entries);
     let legend = [first.map(|_| say!("write-legend")), has_list.then(|| say!("write-legend-list"))];
     let legend = legend.into_iter().flatten().map(|text| around("p", "faint", text.to_string().into()));

@@ -1,4 +1,5 @@
-//! The place as a whole: stages, task, editor and actions on one side, verdict and guide on the other.
+//! The layout of *Write your own*: stage tabs, task, editor and toolbar on one side, test result and hints on
+//! the other.
 
 use super::editor::use_editor;
 use super::guide::{guide, prose};
@@ -39,7 +40,7 @@ fn stages(screen: &WriteScreen, store: &WriteStore) -> Html {
     html! { <nav class="write-stages" aria-label={say!("write-stages").to_string()}>{ for Stage::ALL.map(tab) }</nav> }
 }
 
-/// Code from a link, which is only text until the reader runs it.
+/// Draws the notice above code from a shared link, which does not run until the user asks.
 fn link_note(screen: &WriteScreen) -> Html {
     html! {
         <div class="write-task">
@@ -79,13 +80,14 @@ struct LoadedProps {
     isolation_problem: Option<String>,
 }
 
-/// The place, once its scripts are there.
+/// The screen's content, once the editor's scripts have loaded.
 #[component]
 fn Loaded(props: &LoadedProps) -> Html {
     let page = use_page();
     let screen = use_memo((), |()| WriteScreen::new(page.clone()));
     use_signal(&screen.store.changed);
     use_signal(&screen.code.changed);
+
     let opened = screen.clone();
     use_effect_with(page.screen.clone(), move |shown| {
         if let Screen::Write(link) = shown {
@@ -96,15 +98,18 @@ fn Loaded(props: &LoadedProps) -> Html {
         }
         move || opened.close()
     });
+
     let prepared = screen.clone();
     use_effect(move || prepared.prepare());
     let editor = use_editor(&screen);
     let store = &*screen.store.read();
+
     let verdict = use_node_ref();
     let shown = verdict.clone();
     use_effect_with((store.progress.is_some(), store.outcome != TestOutcome::Untested), move |has_news| {
         shown.cast::<Element>().iter().filter(|_| *has_news != (false, false)).for_each(into_sight);
     });
+
     let task = say!("course-task", stage = number(store.stage), handler = store.handler());
     html! {
         <main class="write" id="main">
@@ -140,13 +145,13 @@ fn Loaded(props: &LoadedProps) -> Html {
     }
 }
 
-/// Loads the scripts and tries the sandbox, so that the editor opens with any warning.
+/// Loads the editor's scripts and checks the sandbox's isolation. Returns a warning if that check fails.
 async fn load() -> Result<Option<String>, String> {
     scripts::load().await?;
     Ok(sandbox::find_isolation_problem().await)
 }
 
-/// The place where a learner writes a server.
+/// The screen on which a learner writes and tests a Raft server.
 #[component]
 pub fn Write() -> Html {
     let tank = use_tank();
@@ -154,11 +159,12 @@ pub fn Write() -> Html {
     let setter = loaded.setter();
     use_effect_with(loaded.is_none(), move |is_due| {
         if *is_due {
-            // The notices shown so far were about the run on the stage.
+            // The notices shown so far were about the run on the previous screen.
             tank.dismiss_shown();
             spawn_local(async move { setter.set(Some(load().await)) });
         }
     });
+
     let retry = loaded.setter();
     match &*loaded {
         Some(Ok(problem)) => html! { <Loaded isolation_problem={problem.clone()} /> },

@@ -1,4 +1,5 @@
-//! What came of a test: a sentence, a picture, and the ways on.
+//! Draws the result of testing the learner's code: a summary, a diagram of the failure, and buttons for the
+//! next steps.
 
 use super::guide::prose;
 use super::picture::picture;
@@ -13,7 +14,7 @@ use wavetank_guest::jobs::Report;
 use wavetank_guest::{Naming, Stage};
 use yew::prelude::*;
 
-/// A longer first sentence is set smaller.
+/// A headline of more characters than this gets a smaller font.
 const HEADLINE_MAX: usize = 110;
 
 /// The first sentence of a text as a headline, and the rest below it.
@@ -24,7 +25,7 @@ fn headline(text: &str) -> Html {
     html! { <>{ around("h2", class, prose(first)) } if !rest.is_empty() { { around("p", "rest", prose(rest)) } }</> }
 }
 
-/// What a screen reader is told.
+/// Draws the summary of the test result, which screen readers announce.
 pub fn sentence(store: &WriteStore) -> Html {
     let passed = |stage: Stage| {
         headline(
@@ -50,7 +51,7 @@ pub fn sentence(store: &WriteStore) -> Html {
 
 fn failure(screen: &WriteScreen, report: &Rc<Report>) -> Html {
     let costly = Rc::clone(report);
-    // A handler that fails has broken no rule of Raft.
+    // These checks, such as an exception in a handler, are not rules of Raft.
     let is_rule =
         !["handlerFails", "protocol", "deterministic", "coverage"].contains(&report.verdict.check.as_str());
     let rule = say!("write-rule", source = report.verdict.source.clone(), rule = report.rule.clone());
@@ -81,7 +82,7 @@ fn failure(screen: &WriteScreen, report: &Rc<Report>) -> Html {
     }
 }
 
-/// What follows the sentence.
+/// Draws the details below the summary: the failure, or the notes and the button for the next stage.
 pub fn details(screen: &WriteScreen, store: &WriteStore) -> Html {
     match &store.outcome {
         TestOutcome::Failed(report) => failure(screen, report),
@@ -111,7 +112,7 @@ pub fn details(screen: &WriteScreen, store: &WriteStore) -> Html {
     }
 }
 
-/// How far the job under way is.
+/// Draws the progress bar of the running job.
 pub fn progress(activity: Activity, (stage, percent): (Stage, u64)) -> Html {
     let activity = match activity {
         Activity::Test => "test",
@@ -122,7 +123,7 @@ pub fn progress(activity: Activity, (stage, percent): (Stage, u64)) -> Html {
     html! { <label class="write-progress">{ label }<progress max="100" value={percent.to_string()} /></label> }
 }
 
-/// How far Python has loaded.
+/// Draws the progress bar for loading Python.
 pub fn loading(percent: u64) -> Html {
     let label = say!("write-loading-python").to_string();
     html! { <label class="write-progress" data-loading="python">{ label }<progress max="100" value={percent.to_string()} /></label> }

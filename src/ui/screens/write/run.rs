@@ -1,4 +1,5 @@
-//! Runs the code that is shown: tests it, looks for the cost of its mistake, or puts it on the stage.
+//! Runs the editor's code in a sandbox: tests it, demonstrates the consequence of a mistake, or runs it as a
+//! live cluster.
 
 use super::store::{Activity, TestOutcome, WriteStore};
 use crate::i18n::{Said, say};
@@ -22,7 +23,7 @@ use wavetank_guest::jobs::{Job, Reply, Report};
 use wavetank_guest::watch::Watch;
 use wavetank_guest::{Language, Stage};
 
-/// How many servers a cluster has that is watched.
+/// The size of the live cluster that runs the learner's code.
 pub const SERVERS: u8 = 5;
 
 /// The stores and sandboxes of the screen, while it is open.
@@ -67,7 +68,7 @@ impl WriteScreen {
         spare.map_or_else(|| Sandbox::new(self.language()), |(_, sandbox)| sandbox)
     }
 
-    /// Unless a job is running, closes the sandbox of the last one and has another ready.
+    /// Unless a job is running, closes the last job's sandbox and starts a spare one.
     pub fn prepare(&self) {
         if self.store.read().progress.is_none() {
             self.busy.take();
@@ -75,7 +76,7 @@ impl WriteScreen {
         }
     }
 
-    /// Shows how far Python has loaded, from now on. The scripts have to be loaded.
+    /// Subscribes to the progress of loading Python. The editor's scripts must be loaded first.
     pub fn watch_loading(&self) {
         let store = Rc::clone(&self.store);
         let show = move |percent: Option<f64>| {
@@ -107,6 +108,7 @@ impl WriteScreen {
             store.update(|store| store.progress = store.progress.and(Some((activity, done))));
         });
         self.busy.set(Some(sandbox));
+
         let screen = self.clone();
         spawn_local(async move {
             match reply.await {
@@ -130,7 +132,7 @@ impl WriteScreen {
         });
     }
 
-    /// Shows a run that the judge has recorded, from its first step.
+    /// Opens the recording of a test run in Explore, at its first step.
     pub fn show_run(&self, run: &str) {
         let open = |document| {
             let tank = self.page.enter_explore();
@@ -141,7 +143,8 @@ impl WriteScreen {
         }
     }
 
-    /// Plays a disaster that this mistake can cause: with the learner's server if a storm finds one, or else with ours.
+    /// Shows a run in which this mistake does harm: with the learner's server if random faults produce one,
+    /// or else with ours.
     pub fn show_cost(&self, report: &Report) {
         let example = report.example;
         let job = Job::Cost(report.stage, report.verdict.check.clone());
@@ -169,6 +172,7 @@ impl WriteScreen {
             actions: Vec::new(),
             until_us: 0,
         };
+
         let code = self.shown_code();
         let job = Job::Watch(Box::new(watch.clone()));
         self.start(Activity::Watch, &job, |screen, reply, sandbox| match reply {

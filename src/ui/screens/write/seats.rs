@@ -1,4 +1,4 @@
-//! Says which servers on the stage run a learner's code.
+//! A badge that says which servers of the cluster run a learner's code.
 
 use crate::i18n::say;
 use crate::sim::Setup;
@@ -8,7 +8,8 @@ use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
 use yew::prelude::*;
 
-/// The guests' names, on a button that leads back to our own cluster.
+/// A button that names the servers which run a learner's code. A click starts a new run with the built-in
+/// servers.
 #[component]
 pub fn Seats() -> Html {
     let tank = use_tank();

@@ -1,4 +1,5 @@
-//! What the screen shows beside the code. It outlives the components, so a verdict is still there after a look at its run.
+//! The state of *Write your own*, apart from the code. It outlives the components, so a test result survives
+//! a visit to another screen.
 
 use crate::grading::servers::checked;
 use crate::i18n::say;
@@ -24,7 +25,7 @@ pub enum TestOutcome {
     Stopped(String, Option<u64>),
 }
 
-/// What the sandbox is doing.
+/// The kind of job that the sandbox is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
     Test,
@@ -36,7 +37,7 @@ pub struct WriteStore {
     storage: KeyStorage,
     own_language: Language,
     link: Option<CodeLink>,
-    /// The code of the link. It is shown in place of the learner's, and is not stored.
+    /// The code from a shared link. It is shown in place of the learner's, and is not stored.
     pub linked: Option<(Language, String)>,
     pub stage: Stage,
     pub outcome: TestOutcome,
@@ -46,7 +47,7 @@ pub struct WriteStore {
     pub python_loaded: Option<u64>,
 }
 
-/// A stage as messages and the storage name it.
+/// Returns a course stage's number, as used in messages and in the browser's storage.
 pub fn number(stage: Stage) -> String {
     (stage as u8).to_string()
 }
@@ -114,12 +115,12 @@ impl WriteStore {
         self.linked = unpacked.unwrap_or_default();
     }
 
-    /// The last stage, and code from a link, go through all stages.
+    /// Returns the open stage, or all stages if it is the last one or the code came from a link.
     pub fn stages_to_test(&self) -> Vec<Stage> {
         if self.stage == Stage::Storm || self.linked.is_some() { Stage::ALL.into() } else { vec![self.stage] }
     }
 
-    /// Shows the reply to a test. Only the learner's own code passes stages.
+    /// Shows a test's result, and records the passed stages unless the code came from a link.
     pub fn finish_test(&mut self, reply: Reply, code: &mut CodeStore) {
         let stages = self.stages_to_test();
         let (failed, outcome) = match reply {
@@ -127,6 +128,7 @@ impl WriteStore {
             Reply::Passed(notes) => (None, TestOutcome::Passed(stages[stages.len() - 1], notes)),
             Reply::Watched(_) => return,
         };
+
         let counts = |stage: &Stage| self.linked.is_none() && failed.is_none_or(|failed| *stage <= failed);
         for stage in stages.into_iter().filter(counts) {
             code.set_passed(self.own_language, stage, Some(stage) != failed);
@@ -134,7 +136,7 @@ impl WriteStore {
         self.show(outcome);
     }
 
-    /// The method with which the work on the open stage begins.
+    /// Returns the name of the method that the learner should edit first in the open stage.
     pub fn handler(&self) -> &'static str {
         let names = match self.stage {
             Stage::Vote => ["on_request_vote", "onRequestVote"],

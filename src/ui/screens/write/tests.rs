@@ -1,3 +1,5 @@
+//! Tests how *Write your own* stores code and progress, across tabs, links and a full storage.
+
 use super::store::{Activity, TestOutcome, WriteStore};
 use crate::ui::pieces::code::CodeStore;
 use crate::ui::pieces::page::ScreenStore;

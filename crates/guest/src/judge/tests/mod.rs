@@ -1,4 +1,4 @@
-//! Tables of steps, each with the verdict that it earns. There is one table for each file of the judge.
+//! Table-driven tests of the checks on single steps. Each source file of the parent module has one table.
 //!
 //! ```text
 //! given follower term=2 vote=S3
@@ -7,9 +7,9 @@
 //!   oneVotePerTerm: grant
 //! ```
 //!
-//! `given` describes S1, and `on` an input. The indented lines are alternative reactions, each after all the
-//! findings that it earns, in order. A note is in parentheses, and each `?` is a degree of doubt. A further `on`
-//! continues from the first reaction. [`notation`] has the words.
+//! `given` describes S1, and `on` an input. The indented lines are alternative reactions, each preceded by
+//! its expected findings, in order. A note is in parentheses, and each `?` is a degree of ambiguity. A
+//! further `on` continues from the first reaction. [`notation`] describes the syntax.
 
 mod notation;
 
@@ -17,7 +17,7 @@ use super::{Finding, judge};
 use crate::checks::Kind;
 use notation::Scenario;
 
-/// Pairs a file of the judge with its table.
+/// Defines a test for each source file, from the table of the same name.
 macro_rules! tables {
     ($($name:ident)+) => {$(
         #[test]
@@ -60,7 +60,7 @@ fn assert_verdicts(table: &str) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Every check that the source names has a step in the table.
+/// Asserts that the table triggers every check that the source file names.
 fn assert_covers(table: &str, source: &str) {
     let is_separator = |letter: char| !letter.is_alphabetic();
     let reactions = table.lines().filter_map(|line| line.strip_prefix("  ")?.split_once(':'));

@@ -1,4 +1,4 @@
-//! Reads the steps of the tables.
+//! Parses the states, inputs and reactions in the test tables.
 //!
 //! - A state is a role and fields, such as `leader term=2 vote=S1 log=112 commit=1 next.S2=3 match.S2=2`. A log
 //!   lists the terms of its entries; `a`, `b` and `c` are no-ops of the terms 1, 2 and 3.
@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 
 const TIMER_US: u64 = 40_000;
 
-/// S1 between two steps, and what the judge knows of it.
+/// The state of S1 between two steps, and the observations of it so far.
 pub struct Scenario {
     pub context: Context,
     pub ledger: Ledger,
@@ -35,7 +35,7 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// A server whose state is saved, and whose usual timer runs.
+    /// Parses a `given` line into a server whose state is saved, and whose election or heartbeat timer runs.
     pub fn parse(given: &str) -> Scenario {
         let mut fields = parse_fields(given);
         let mut has = |name| fields.remove(name).is_some();
@@ -147,7 +147,7 @@ impl Scenario {
     }
 }
 
-/// Removes the fields that it reads.
+/// Parses a message's body, and removes the fields that it uses from `fields`.
 fn parse_body(kind: &str, term: Term, fields: &mut BTreeMap<&str, &str>) -> Option<Body> {
     let asked = Term(fields.remove("asked").map_or(term.0, number));
     Some(match kind {

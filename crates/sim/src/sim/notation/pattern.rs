@@ -1,4 +1,5 @@
-//! A state as it was typed. What was left out is unknown: course material gives logs, but seldom terms or commit indexes.
+//! A partly specified cluster state, as a user typed it. Course material gives logs, but seldom terms or
+//! commit indexes, so omitted values count as unknown.
 
 use super::reach::{Unknown, objections_despite};
 use super::server_pattern::ServerPattern;
@@ -7,14 +8,14 @@ use crate::i18n::{NameStyle, Said, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet, Term};
 use crate::spelling::shortened;
 
-/// The most ways to choose the leaders' terms that are looked at.
+/// The most combinations of terms that are tried for leaders whose term was omitted.
 const CHOICES_MAX: usize = 256;
 
-/// The states that fit what was typed.
+/// A cluster state that may omit values, and so matches a set of complete states.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Pattern {
-    /// In the order in which they were typed.
+    /// The servers, in the order in which they were typed.
     pub servers: Vec<ServerPattern>,
     /// Whether the cluster may have more servers. It may if a term was left out, unless three or more logs were typed and nothing
     /// else, or [`Pattern::of_size`] says how many there are.
@@ -41,7 +42,8 @@ impl Pattern {
         Ok(pattern)
     }
 
-    /// Also reads servers that cannot exist, such as one whose terms fall. [`Pattern::objections`] names them.
+    /// Like [`Pattern::parse`], but accepts impossible servers, such as one whose log has decreasing terms.
+    /// [`Pattern::objections`] reports them.
     ///
     /// # Errors
     /// As for [`Pattern::parse`].
@@ -50,7 +52,7 @@ impl Pattern {
         Ok(Pattern::new(servers, notes))
     }
 
-    /// Reads only shorthand, with far less code.
+    /// Parses only the shorthand notation, which needs far less code than pasted course material.
     ///
     /// # Errors
     /// As for [`Pattern::parse`].
@@ -66,7 +68,7 @@ impl Pattern {
         Pattern { servers, may_be_part, notes }
     }
 
-    /// What was left aside in the text, and how ambiguous spellings were read, in whole sentences.
+    /// Notes on the parts of the text that were ignored, and on how ambiguous parts were read.
     #[must_use]
     pub fn notes(&self) -> &[Said] {
         &self.notes
@@ -97,7 +99,8 @@ impl Pattern {
         words.map(rename).collect()
     }
 
-    /// The same servers in a cluster of exactly this size, if that has room for its servers. The others may have any log.
+    /// Pads the cluster to exactly `size` servers; the added ones may have any log. `None` if it already has
+    /// more, or `size` is above the limit.
     #[must_use]
     pub fn of_size(&self, size: u8) -> Option<Pattern> {
         let others = ServerId::first(size.min(MAX_SERVERS)).skip(self.servers.len()).map(ServerPattern::any);
@@ -106,26 +109,29 @@ impl Pattern {
         (servers.len() == usize::from(size)).then_some(Pattern { servers, may_be_part: false, notes })
     }
 
-    /// The state in which a run begins: a server without a term has that of its last entry, and without a commitIndex it has 0.
+    /// Returns a complete state to start a run from. An omitted term becomes that of the server's last entry,
+    /// and an omitted commitIndex 0.
     #[must_use]
     pub fn filled(&self) -> Vec<Shorthand> {
         self.servers.iter().map(ServerPattern::filled).collect()
     }
 
-    /// Whether a state has all that was typed. A server that has crashed may still be up in it.
+    /// Whether a complete state matches this pattern. A server that was typed as crashed may still be up in
+    /// it.
     #[must_use]
     pub fn fits(&self, states: &[Shorthand]) -> bool {
         states.len() == self.servers.len()
             && self.servers.iter().zip(states).all(|(server, state)| server.fits(state))
     }
 
-    /// The highest term that was typed, also in a log.
+    /// The highest term that was typed, for a server or a log entry.
     #[must_use]
     pub fn highest_term(&self) -> Term {
         self.servers.iter().map(|server| server.term.unwrap_or(server.last_term())).max().unwrap_or_default()
     }
 
-    /// The same with a term for each leader, in every way that makes a difference, and whether these are all of them.
+    /// Returns a pattern for each distinct way to fill in the leaders' omitted terms, and whether that list
+    /// is complete.
     ///
     /// A leader is in the term of its last entry, or in a later one of which nobody has entries. Beyond the highest term, all that
     /// matters is the leaders' order, and whether there is a term between two of them.
@@ -136,12 +142,14 @@ impl Pattern {
         let is_used = |term: &u64| {
             self.servers.iter().flat_map(|server| server.entries.iter().flatten()).any(|own| own.0 == *term)
         };
+
         let (mut patterns, mut are_all) = (vec![self.clone()], true);
         for leader in open() {
             let own = leader.last_term().0;
             let later = (own + 1..=highest).filter(|term| !is_used(term));
             let terms: Vec<u64> =
                 Some(own).filter(|own| *own > 0).into_iter().chain(later).take(CHOICES_MAX + 1).collect();
+
             let with = |pattern: &Pattern, term: u64| {
                 let mut pattern = pattern.clone();
                 pattern.servers[leader.server.slot()].term = Some(Term(term));
@@ -154,24 +162,27 @@ impl Pattern {
         (patterns, are_all)
     }
 
-    /// What speaks against every state of these servers that fits. Nothing, if that is not known.
+    /// Returns the reasons why Raft can reach no state that matches. Empty if none is known.
     #[must_use]
     pub fn objections(&self) -> Vec<Objection> {
         if !self.is_well_formed() {
             let faults = self.servers.iter().filter_map(|server| server.check().err());
             return faults.map(|why| Objection { why, section: "§5.3" }).collect();
         }
+
         let whoever_leads = self.objections_whatever_terms();
         let (patterns, are_all) = self.with_leader_terms();
         if !whoever_leads.is_empty() || !are_all {
             return whoever_leads;
         }
+
         let each = patterns.iter().map(Pattern::objections_whatever_terms);
         let found: Option<Vec<_>> = each.map(|found| Some(found).filter(|found| !found.is_empty())).collect();
         found.and_then(|mut all| all.pop()).unwrap_or_default()
     }
 
-    /// The same, if it also speaks against them as a part of a larger cluster, where they may be one.
+    /// Like [`Pattern::objections`], but empty if the cluster may have more servers and adding them removes
+    /// all objections.
     #[must_use]
     pub fn objections_at_any_size(&self) -> Vec<Objection> {
         let largest = self.of_size(MAX_SERVERS).filter(|_| self.may_be_part);
@@ -182,15 +193,17 @@ impl Pattern {
         }
     }
 
-    /// A higher term never adds an objection, so each server without a term is given a higher one than any other has.
+    /// Returns the objections that hold whatever the omitted terms are. A higher term never adds one, so each
+    /// omitted term is set above all others.
     fn objections_whatever_terms(&self) -> Vec<Objection> {
         let term = Term(self.highest_term().0 + 2);
         let least_telling = |server: &ServerPattern| match server.term {
             Some(_) => server.filled(),
-            // No objection rests on this role.
+            // No objection depends on the role of a pre-candidate.
             None => Shorthand { term, role: server.role.map(|_| RoleName::PreCandidate), ..server.filled() },
         };
         let states: Vec<Shorthand> = self.servers.iter().map(least_telling).collect();
+
         let those = |lacks: fn(&ServerPattern) -> bool| -> ServerSet {
             self.servers.iter().filter(|server| lacks(server)).map(|server| server.server).collect()
         };
