@@ -1,6 +1,6 @@
 //! Checks how a server starts an election and counts its votes.
 
-use super::duties::Duty;
+use super::obligations::Duty;
 use super::{Judge, name};
 use crate::checks::Check;
 use crate::i18n::{Said, all};

@@ -1,6 +1,6 @@
 //! Checks how a server handles AppendEntries.
 
-use super::duties::Duty;
+use super::obligations::Duty;
 use super::{Judge, last_entry};
 use crate::checks::{Check, Cost};
 use crate::i18n::Said;

@@ -7,9 +7,9 @@
 
 mod candidate;
 mod disk;
-mod duties;
 mod follower;
 mod leader;
+mod obligations;
 mod terms;
 #[cfg(test)]
 mod tests;
@@ -107,7 +107,7 @@ pub struct TermLedger {
     asked: BTreeSet<ServerId>,
     /// The peers that were sent AppendEntries.
     told: BTreeSet<ServerId>,
-    duties: Vec<duties::OpenDuty>,
+    duties: Vec<obligations::OpenDuty>,
     /// Whether the server has revealed its vote, by a message or by becoming leader.
     pub has_told_vote: bool,
 }

@@ -1,6 +1,6 @@
 //! Checks how a server handles RequestVote, and how its votedFor changes.
 
-use super::duties::Duty;
+use super::obligations::Duty;
 use super::{Judge, last_entry, name};
 use crate::checks::{Check, Cost};
 use crate::i18n::Said;

@@ -29,7 +29,7 @@ macro_rules! tables {
     )+};
 }
 
-tables!(candidate disk duties follower leader terms timers voter);
+tables!(candidate disk follower leader obligations terms timers voter);
 
 fn assert_verdicts(table: &str) {
     let mut given = "";

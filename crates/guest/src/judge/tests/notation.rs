@@ -10,7 +10,7 @@
 //!   `INDEX/TERM`. Replies are `grant`, `deny`, `preGrant`, `success` and `failure`; `asked=` is the term of their
 //!   request, `end=` its last index, and `match=` the optional `matchIndex`. With `late`, a reply answers the oldest
 //!   open request.
-//! - Every timer takes 40 ms, and a duty may wait for 100 ms.
+//! - Every timer takes 40 ms, and deferred work may wait for 100 ms.
 
 use crate::codec::Codec;
 use crate::judge::{Context, Ledger};
