@@ -75,7 +75,7 @@ export function createEditor(parent, { language, value, label, describedBy, read
     if (!box) return;
     const { top } = container.getBoundingClientRect();
     const [above, below] = [top - box.top, box.bottom - top - container.clientHeight];
-    // Typing at an edge scrolls by one line; a jump also shows what stands before the line.
+    // Typing at an edge scrolls by one line; a jump also shows the lines above.
     if (Math.max(above, below) > 2 * box.height) showLine(line);
     else container.scrollBy(0, Math.max(below, 0) - Math.max(above, 0));
   }
@@ -134,7 +134,7 @@ function addKeys(editor, size, opener, onTest) {
   let tabLeaves = false;
 
   /**
-   * Replaces one level of spaces before the caret, if nothing else stands before it on its line.
+   * Replaces one level of spaces before the caret, if nothing else precedes it on its line.
    * @param {string} text
    */
   function outdent(text) {

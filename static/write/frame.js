@@ -3,7 +3,7 @@
 /** @import { Request } from "./worker.js" */
 
 /**
- * The last thing heard before a silence: the worker began this step, or it finished it. Null if nothing was heard.
+ * The last report before a timeout: the worker began this step, or it finished it. Null if there was none.
  * @typedef {{ step: number, running: boolean } | null} Position
  * @typedef {{ text: string, snapshot?: Uint8Array } | { silentAt: Position }} Outcome
  * @typedef {"isolation" | "fetch" | "load" | "stopped" | "failed" | "closed"} Code

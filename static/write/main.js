@@ -1,4 +1,4 @@
-// What the page uses for Write your own.
+// The entry point of the scripts for Write your own: the functions that the page calls.
 
 // @ts-expect-error -- The bundler imports this file as text.
 import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: "text" };

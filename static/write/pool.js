@@ -12,7 +12,7 @@ export function createPool(language) {
   let closed = false;
 
   /**
-   * Gives the replies up to the first that is no pass. The progress is that of the first unfinished part.
+   * Returns the replies up to the first failure. The progress is that of the first unfinished part.
    * @param {string} source
    * @param {string[]} parts
    * @param {string} words

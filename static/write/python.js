@@ -20,7 +20,7 @@ const PAGE_BYTES = 1 << 16;
 const INDEX_URL = "https://python.invalid/";
 
 /**
- * Starts an interpreter, imports the kit, and gives its memory.
+ * Starts an interpreter, imports the kit, and returns its memory.
  * @param {PythonFiles} files
  * @returns {Promise<Uint8Array>}
  */
@@ -31,7 +31,7 @@ export async function takeSnapshot(files) {
 }
 
 /**
- * Restores an interpreter. The result loads a server, once, and gives the function that answers a line.
+ * Restores an interpreter. The result loads a server, once, and returns the function that answers a line.
  * @param {PythonFiles} files
  * @returns {Promise<(source: string) => (line: string) => string>}
  */
@@ -65,7 +65,7 @@ async function start({ wasm, library, snapshot }) {
       indexURL: INDEX_URL,
       lockFileContents: JSON.stringify({ info, packages: {} }),
       jsglobals: {},
-      // The order of a set has to repeat.
+      // The iteration order of sets must be deterministic.
       env: { PYTHONHASHSEED: "0" },
       stdin: () => null,
       stdout: () => {},

@@ -20,7 +20,7 @@ let percent;
 let listener = () => {};
 
 /**
- * Tells how far Python has loaded, or `undefined` while it is not loading. It replaces the earlier listener.
+ * Reports Python's loading progress, or `undefined` while it is not loading. It replaces the earlier listener.
  * @param {typeof listener} next
  */
 export function watchPython(next) {

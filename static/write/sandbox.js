@@ -13,7 +13,7 @@ import { loadPython } from "./python_loader.js";
 
 const STEP_LIMIT_MS = 2000;
 const START_LIMIT_MS = 15_000;
-/** For the judge's own work between two steps. */
+/** The time allowed for the judge's own work between two steps. */
 const JUDGE_LIMIT_MS = 60_000;
 /** The first so many steps of a job are announced, and then at least one in so many. */
 const STRIDE = 1000;
@@ -23,7 +23,7 @@ const NO_WORKER = "The worker did not start.";
 let isIsolated = false;
 
 /**
- * Says why this browser cannot isolate code, or gives undefined. This is an early warning: each sandbox also checks itself.
+ * Says why this browser cannot isolate code, or returns undefined. This is an early warning: each sandbox also checks itself.
  * Rejects with a `SandboxError` if a file is missing.
  */
 export async function checkIsolation() {
@@ -65,7 +65,7 @@ export function createSandbox(language) {
     if (closed) throw new SandboxError("closed", "The sandbox was closed.");
   }
 
-  /** Gives a frame that is ready for a source, or null if its worker stays silent. */
+  /** Returns a frame that is ready for a source, or null if its worker stays silent. */
   async function start() {
     const [script, runtime, python, judge, judgeWasm] = await Promise.all([
       fetchText("worker.js"),
@@ -82,7 +82,7 @@ export function createSandbox(language) {
   }
 
   /**
-   * Runs the job once. After a silence, adds what it shows to the plan, and gives undefined.
+   * Runs the job once. After a silence, adds what it shows to the plan, and returns undefined.
    * @param {string} source
    * @param {import("./worker.js").Work} request
    * @param {(json: string) => void} onProgress

@@ -62,7 +62,7 @@ pub fn sources() -> Outcome<Vec<(PathBuf, String)>> {
 /// The Rust files below a folder, each with its path from the root and its text.
 ///
 /// # Errors
-/// If there are none: a check that reads nothing would pass.
+/// If the folder has no Rust files, since a check that reads nothing would pass.
 pub fn rust_files(folder: &str) -> Outcome<Vec<(PathBuf, String)>> {
     let root = root();
     let found = files(&root.join(folder), ".rs");

@@ -353,7 +353,7 @@ impl<'a> Suite<'a> {
     /// Returns a fingerprint of the server's behaviour in a few fault runs.
     ///
     /// # Errors
-    /// When the program does not say hello.
+    /// If the program does not start, or its handshake fails.
     pub fn digest(&self) -> Result<Digest, Box<Failure>> {
         let mut digest = Digest::default();
         for seed in 0..4 {

@@ -74,7 +74,7 @@ fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Res
 /// Starts a run in a state given in shorthand notation, and returns a sentence on whether Raft can reach it.
 ///
 /// # Errors
-/// A sentence that says why it is no state.
+/// A sentence that says why the text can't be parsed.
 pub fn open(tank: &Tank, text: &str) -> Result<String, String> {
     begin_at(tank, Pattern::parse_shorthand(text), notation::with_terms(text))
 }

@@ -35,7 +35,7 @@ impl Pattern {
     /// Reads a state in shorthand, or as slides and homework write it.
     ///
     /// # Errors
-    /// A sentence that says where it could not be read, and what stands there in a good one.
+    /// A sentence that says where parsing failed, and what was expected there.
     pub fn parse(text: &str) -> Result<Pattern, String> {
         let pattern = Pattern::parse_lenient(text)?;
         pattern.servers.iter().try_for_each(ServerPattern::check)?;
