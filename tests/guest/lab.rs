@@ -1,4 +1,5 @@
-//! The Go lab's fixture (`tests/lab`) with each of its bugs and habits. These need Go on the PATH.
+//! Tests the Go solution in `tests/lab` with each of its planted bugs and harmless deviations ("habits").
+//! Needs Go on the PATH.
 
 mod slow {
     use crate::{Start, is_long, process};
@@ -34,7 +35,7 @@ mod slow {
         suite.test(part, storms, false, &mut |_| true).unwrap()
     }
 
-    /// Begins with the storm that is likely to fail. If storms change, that only costs time.
+    /// Tries all seeds until one fails, beginning with `likely`. An outdated `likely` only costs time.
     fn find_failure(suite: &LabSuite, part: LabPart, likely: u64) -> Option<Failure> {
         let first = if is_long() { 0 } else { likely };
         (first..LabSuite::STORMS)
@@ -81,7 +82,8 @@ mod slow {
             );
             let recording = run.unwrap().branches.remove(0).recording;
             let replayed = Run::replay(&recording).unwrap();
-            // A server without a recorded answer is paused for good.
+            // A replay pauses a server whose answer was not recorded, so extra paused servers reveal missing
+            // answers.
             let silent = replayed.world().servers().iter().filter(|server| server.paused).count();
             let pauses = recording
                 .actions
@@ -91,11 +93,22 @@ mod slow {
         }
     }
 
+    /// Returns the seeds for the nth habit. Only the long tier has the time for all of them.
+    fn choose_seeds(nth: u64, is_first_part: bool) -> Range<u64> {
+        if is_long() {
+            0..LabSuite::STORMS
+        } else if is_first_part {
+            // The seed modulo 5 selects the cluster's size: these give five, three and four servers.
+            5 * nth + 1..5 * nth + 4
+        } else {
+            nth..nth + 1
+        }
+    }
+
     #[test]
     fn no_habit_is_an_error() {
         let correct = ("", LabPart::A, vec!["-"]);
         for (nth, (name, first, notes)) in (0..).zip(variants("habit").into_iter().chain([correct])) {
-            let storms = if is_long() { 0..LabSuite::STORMS } else { nth..nth + 1 };
             let mut parts: Vec<_> = LabPart::ALL.into_iter().filter(|part| *part >= first).collect();
             // Outside the long tier, the habits take turns with the later parts.
             if !is_long() && !name.is_empty() && parts.len() > 2 {
@@ -103,9 +116,11 @@ mod slow {
             }
             with_suite(name, &[], |suite| {
                 for part in parts {
-                    let LabOutcome { outcome, obstacle, .. } = test(suite, part, storms.clone());
+                    let seeds = choose_seeds(nth, part == first);
+                    let LabOutcome { outcome, obstacle, .. } = test(suite, part, seeds.clone());
                     assert_eq!(outcome.failure.map(|failure| failure.told()), None, "{name} in {part:?}");
-                    assert!(outcome.steps > 500);
+                    assert_eq!(outcome.storms, seeds.end - seeds.start, "{name} in {part:?}");
+                    assert!(outcome.steps > 500 * outcome.storms, "{name} in {part:?}");
                     let is_black_box =
                         part == LabPart::D || ["termStartsAtMinusOne", "leadsInsideLock"].contains(&name);
                     assert_eq!(obstacle.is_some(), is_black_box, "{name} in {part:?}: {obstacle:?}");

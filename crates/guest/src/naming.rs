@@ -1,4 +1,6 @@
-//! Verdicts are written with the names of Figure 2, and are shown with those of the learner's language.
+//! Spells Figure 2's field names as the learner's programming language does, such as `voted_for` in Python.
+
+use crate::i18n::NameStyle;
 
 /// Figure 2's names, and JSON's constants, as Python spells them.
 const PYTHON_NAMES: [(&str, &str); 13] = [
@@ -17,20 +19,20 @@ const PYTHON_NAMES: [(&str, &str); 13] = [
     ("false", "False"),
 ];
 
-/// How a guest's author spells things.
+/// The naming convention for fields in the code of a server under test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Naming {
-    /// As the protocol does.
+    /// The names of the JSON protocol.
     #[default]
     Protocol,
-    /// As the Python kit does.
+    /// Python's names, in snake case.
     Python,
-    /// As the JavaScript kit does.
+    /// JavaScript's names, in camel case.
     JavaScript,
 }
 
 impl Naming {
-    /// That of a language, by its name in the answer to `hello`.
+    /// Returns the convention for the `language` that a server names in its handshake.
     #[must_use]
     pub fn of(language: &str) -> Naming {
         match language {
@@ -40,24 +42,42 @@ impl Naming {
         }
     }
 
-    /// A text of ours with the guest's names.
+    /// Returns the guest's spelling of one of Figure 2's fields, or of a JSON constant.
     #[must_use]
-    pub fn rename(self, text: &str) -> String {
-        let is_separator = |letter: char| !letter.is_ascii_alphanumeric();
-        let rename = |part: &str| {
-            let word = part.trim_end_matches(is_separator);
-            let known = PYTHON_NAMES.iter().find(|(name, _)| self == Naming::Python && *name == word);
-            format!("{}{}", known.map_or(word, |(_, name)| name), &part[word.len()..])
-        };
-        text.split_inclusive(is_separator).map(rename).collect()
+    pub fn spell(self, name: &str) -> &str {
+        self.find_spelling(name).unwrap_or(name)
     }
 
-    /// The line that declares an extension.
+    fn find_spelling(self, name: &str) -> Option<&'static str> {
+        let spellings: &[_] = if self == Naming::Python { &PYTHON_NAMES } else { &[] };
+        spellings.iter().find(|(usual, _)| *usual == name).map(|(_, spelling)| *spelling)
+    }
+
+    /// Returns the line of code that declares an extension such as `preVote`.
     pub(crate) fn declaration(self, extension: &str) -> String {
         match self {
             Naming::Protocol => format!(r#""uses":["{extension}"]"#),
             Naming::Python => format!(r#"uses = ["{extension}"]"#),
             Naming::JavaScript => format!(r#"static uses = ["{extension}"];"#),
         }
+    }
+}
+
+impl NameStyle for Naming {
+    fn spell_term(&self, term: &str) -> Option<&str> {
+        self.find_spelling(term)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Naming;
+    use crate::words::say;
+
+    #[test]
+    fn our_field_names_are_respelled_but_not_the_learners_text() {
+        let message = say!("verdict-changed-commit", commit = "`votedFor is true`");
+        assert_eq!(message.format_with(&Naming::Python), "raised commit_index to `votedFor is true`");
+        assert_eq!(message.format_with(&Naming::JavaScript), "raised commitIndex to `votedFor is true`");
     }
 }

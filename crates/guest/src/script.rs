@@ -1,20 +1,21 @@
-//! A guest's steps in words, a few lines each.
+//! Describes the steps of a server under test, for the transcript in a failure report.
 
 use crate::codec::excerpt;
 use crate::i18n::{Arg, Said, all};
+use crate::naming::Naming;
 use crate::raft::{Index, Log, RoleName, ServerId, TimerRange};
 use crate::step::{Effect, Input, Mail, State, Step};
-use crate::words::{in_a_row, say};
+use crate::words::{concat_text, in_a_row, in_braces, say};
 use serde_json::Value;
 
-/// The fields of Figure 2 in its order, for the messages whose types end in each way.
+/// Figure 2's message fields in its order, by the suffix of the message's type.
 const FIELDS: [(&str, &[&str]); 4] = [
     ("Vote", &["term", "lastLogIndex", "lastLogTerm"]),
     ("VoteReply", &["term", "voteGranted"]),
     ("AppendEntries", &["term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"]),
     ("AppendEntriesReply", &["term", "success"]),
 ];
-/// Fields that the rest of the line says already.
+/// Message fields that are omitted, because the rest of the transcript's line implies them.
 const IMPLIED: [&str; 4] = ["type", "candidateId", "leaderId", "request"];
 const TERMS_SHOWN: usize = 24;
 const EFFECTS_SHOWN: usize = 12;
@@ -30,45 +31,46 @@ fn list(terms: Vec<String>) -> Arg {
     }
 }
 
-/// A log by the terms of its entries.
+/// Describes a log by the terms of its entries, such as `[1 1 2]`.
 pub fn terms(log: &Log) -> Arg {
     list(log.iter().map(|entry| entry.term.to_string()).collect())
 }
 
-fn message(json: &Value) -> String {
+fn message(json: &Value, naming: Naming) -> String {
     let Some(fields) = json.as_object() else { return String::new() };
     let kind = json["type"].as_str().unwrap_or_default();
     let own = FIELDS.iter().find(|(end, _)| kind.ends_with(end)).map_or(&["term"][..], |(_, names)| names);
-    // A guest with one struct for all messages sends the fields of the others too.
+    // Hide the fields of other message types, which a server with one struct for all messages sends too.
     let is_extra =
         |name: &&str| !IMPLIED.contains(name) && FIELDS.iter().all(|(_, names)| !names.contains(name));
     let others = fields.keys().map(String::as_str).filter(is_extra);
+
     let field = |name: &str| {
         Some(match fields.get(name)? {
             Value::Array(entries) if name == "entries" => {
                 format!("entries {}", list(entries.iter().map(|entry| entry["term"].to_string()).collect()))
             }
-            value => excerpt(&format!("{name} {value}")),
+            value => excerpt(&format!("{} {}", naming.spell(name), naming.spell(&value.to_string()))),
         })
     };
     let fields: Vec<String> = own.iter().copied().chain(others.take(6)).filter_map(field).collect();
     format!("{}({})", excerpt(kind), fields.join(", "))
 }
 
-/// Whether a message is written with a list of entries.
+/// Whether a message's description includes a list of entries.
 pub fn lists_entries(json: &Value) -> bool {
     json["type"].as_str().is_some_and(|kind| kind.ends_with("AppendEntries")) && json["entries"].is_array()
 }
 
-/// What happens to a server.
-pub fn input(server: ServerId, input: &Input) -> Said {
+/// Describes an input to a server, such as "S1 gets a command".
+pub fn input(server: ServerId, input: &Input, naming: Naming) -> Said {
     match input {
         Input::Start => say!("verdict-input-start", server),
         Input::Timer(name) => say!("verdict-input-timer", server, name = name.as_str()),
         Input::Command(_) => say!("verdict-input-command", server),
         Input::Message(Mail { message: received, json, .. }) => {
-            let (from, text) = (received.from, message(json));
-            match json.get("request").map(message) {
+            let (from, text) = (received.from, message(json, naming));
+            match json.get("request").map(|request| message(request, naming)) {
                 Some(request) => say!("verdict-input-reply", server, message = text, from, request),
                 None => say!("verdict-input-message", server, message = text, from),
             }
@@ -76,15 +78,14 @@ pub fn input(server: ServerId, input: &Input) -> Said {
     }
 }
 
-fn state(state: &State) -> String {
+fn state(state: &State, naming: Naming) -> Arg {
     let vote: Arg = state.vote.map_or_else(|| say!("verdict-nobody").into(), Arg::from);
     let (term, commit, log) = (state.term, state.commit, terms(&state.log));
     let mut parts = vec![say!("verdict-step-state", role = role(state.role), term, vote, log, commit).into()];
     for (name, indexes) in [("nextIndex", &state.next), ("matchIndex", &state.matched)] {
         if state.leads() && !indexes.is_empty() {
-            let indexes: Vec<String> =
-                indexes.iter().map(|(peer, index)| format!("{peer} {index}")).collect();
-            parts.push(format!("{name} {{{}}}", indexes.join(", ")));
+            let indexes = indexes.iter().map(|(peer, index)| concat_text!(*peer, format!(" {index}")));
+            parts.push(concat_text!(naming.spell(name), " ", in_braces(indexes)));
         }
     }
     in_a_row(parts)
@@ -95,13 +96,13 @@ fn length(TimerRange { min_us, max_us }: TimerRange) -> String {
     if min_us == max_us { min.to_string() } else { format!("{min}–{max}") }
 }
 
-/// The effects of a step.
-pub fn deeds(step: &Step) -> Vec<String> {
+/// Describes the effects of a step, one per line.
+pub fn deeds(step: &Step, naming: Naming) -> Vec<Arg> {
     // Equal messages to several servers share a line.
     let mut deeds: Vec<(String, Vec<ServerId>)> = Vec::new();
     let mut applied: Option<(Index, Index)> = None;
     for effect in &step.effects {
-        // So do entries that are applied one after the other.
+        // Consecutive applied entries share a line.
         applied = match (effect, applied) {
             (Effect::Apply(index), Some((first, last))) if *index == last.next() => {
                 deeds.pop().map(|_| (first, *index))
@@ -110,7 +111,7 @@ pub fn deeds(step: &Step) -> Vec<String> {
             _ => None,
         };
         let (deed, to) = match effect {
-            Effect::Send(mail) => (message(&mail.json), Some(mail.message.to)),
+            Effect::Send(mail) => (message(&mail.json, naming), Some(mail.message.to)),
             Effect::Save(_) => (say!("verdict-step-saves").into(), None),
             Effect::Apply(index) => {
                 let (first, last) = applied.unwrap_or((*index, *index));
@@ -128,20 +129,29 @@ pub fn deeds(step: &Step) -> Vec<String> {
             _ => deeds.push((deed, to.into_iter().collect())),
         }
     }
+
     let line = |(deed, to): (String, Vec<ServerId>)| {
-        if to.is_empty() { deed } else { say!("verdict-step-sends", message = deed, to = all(to)).into() }
+        if to.is_empty() {
+            Arg::from(deed)
+        } else {
+            say!("verdict-step-sends", message = deed, to = all(to)).into()
+        }
     };
     let hidden = deeds.len().saturating_sub(EFFECTS_SHOWN);
-    let mut lines: Vec<String> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
+    let mut lines: Vec<Arg> = deeds.into_iter().take(EFFECTS_SHOWN).map(line).collect();
     lines.extend((hidden > 0).then(|| say!("verdict-step-more", hidden).into()));
     lines
 }
 
-/// What a step did. The state is given if it is new, or if `is_first` says that the reader has not seen it.
-pub fn outcome(step: &Step, is_first: bool) -> Vec<String> {
-    let mut lines = deeds(step);
-    let after = state(&step.after);
-    if is_first || matches!(step.input, Input::Start) || after != state(&step.before) {
+/// Describes a step's effects, and then the server's state if it changed or this is the transcript's first
+/// step.
+pub fn outcome(step: &Step, is_first: bool, naming: Naming) -> Vec<Arg> {
+    let mut lines = deeds(step, naming);
+    let after = state(&step.after, naming);
+    if is_first
+        || matches!(step.input, Input::Start)
+        || after.to_string() != state(&step.before, naming).to_string()
+    {
         lines.push(after);
     }
     if lines.is_empty() {

@@ -1,16 +1,36 @@
-//! How verdicts use the message catalogue (`static/words/en/verdicts.ftl`).
+//! Helpers that build the text of test reports from the messages in `static/words/en/verdicts.ftl`.
 //!
-//! A [`Said`] is cheap to build, but writing it takes a lock and a search. So it becomes text only for a finding.
+//! A [`Said`] is cheap to build, but formatting it takes a lock and a search. So it is formatted only for a
+//! finding.
 
 use crate::i18n::{Arg, Said};
 
-/// The catalogue's `say!`, but with numbers as a program prints them, since a learner compares the two.
+/// Like the usual `say!`, but without thousands separators, so that numbers look as in the learner's own
+/// output.
 macro_rules! say {
     ($($message:tt)+) => { $crate::words::ungrouped($crate::i18n::say!($($message)+)) };
 }
 pub(crate) use say;
 
-/// The message with 1234 in place of 1,234. A number still selects a variant such as `[0]`, but no plural.
+/// Joins strings, servers and messages into one text. Unlike `format!`, it leaves the spelling of names open.
+macro_rules! concat_text {
+    ($only:expr $(,)?) => { $crate::i18n::Arg::from($only) };
+    ($first:expr, $($rest:tt)+) => { $crate::words::concat($first, $crate::words::concat_text!($($rest)+)) };
+}
+pub(crate) use concat_text;
+
+pub fn concat(first: impl Into<Arg>, second: Arg) -> Arg {
+    say!("verdict-concat", first = first.into(), second).into()
+}
+
+/// Returns the items as a set, such as `{S1, S2}`.
+pub fn in_braces(items: impl Iterator<Item = Arg>) -> Arg {
+    let items = items.reduce(|some, next| concat_text!(some, ", ", next));
+    concat_text!("{", items.unwrap_or_else(|| "".into()), "}")
+}
+
+/// Makes a message show 1234 instead of 1,234. A number then still selects a variant such as `[0]`, but no
+/// plural.
 pub fn ungrouped(said: Said) -> Said {
     let mut plain = Said::new(said.name());
     for (name, arg) in said.args() {
@@ -19,12 +39,15 @@ pub fn ungrouped(said: Said) -> Said {
     plain
 }
 
-/// A finding, and a second sentence that helps to find its cause.
+/// Appends to a finding's text a sentence that helps to find its cause.
 pub fn with_hint(finding: Said, hint: Said) -> Said {
     say!("verdict-with-hint", finding, hint)
 }
 
-/// Clauses with commas between them.
-pub fn in_a_row(clauses: Vec<String>) -> String {
-    clauses.into_iter().reduce(|some, next| say!("clause-next", some, next).into()).unwrap_or_default()
+/// Joins clauses with the current language's comma.
+pub fn in_a_row(clauses: Vec<Arg>) -> Arg {
+    clauses
+        .into_iter()
+        .reduce(|some, next| say!("clause-next", some, next).into())
+        .unwrap_or_else(|| "".into())
 }

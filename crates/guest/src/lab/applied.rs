@@ -1,12 +1,14 @@
-//! What the servers send on `applyCh`: the same commands, in order, whoever sends them.
+//! Checks that all servers send the same commands on `applyCh`, in index order.
 
 use super::kit::ApplyMessage;
 use super::messages::{command_payload, empty_disk, unsigned};
 use crate::checks::{Check, Cost};
+use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::raft::{Entry, Index, Log, ServerId, Term};
+use crate::words::concat_text;
 
-/// The first command that was applied at each index, from 1, and by whom.
+/// The first command that was applied at each index, and each server's progress in applying.
 pub struct AppliedCommands {
     first: Vec<(Option<u64>, ServerId)>,
     services: Vec<Service>,
@@ -15,11 +17,12 @@ pub struct AppliedCommands {
 /// The reader of one server's `applyCh`.
 #[derive(Clone)]
 struct Service {
-    /// The last index that it has read since its start. A snapshot may move it back.
+    /// The last index applied since the server's start. A snapshot may lower it.
     last: u64,
-    /// The highest index that it has read in any life.
+    /// The highest index ever applied, across restarts.
     highest: u64,
-    /// Its commands since its start, as the log of a black box.
+    /// The commands applied since the server's start. They are shown as its log if the real one can't be
+    /// read.
     log: Log,
 }
 
@@ -53,16 +56,18 @@ impl AppliedCommands {
         Some(Index(position as u64 + 1))
     }
 
-    /// Notes a message, and says what is wrong with it.
+    /// Records a message from `applyCh`, and returns a finding if it is wrong.
     pub fn add(&mut self, server: ServerId, message: &ApplyMessage) -> Option<Finding> {
         let (index, at) = (unsigned(message.index), &message.at);
         let sends = if at.is_empty() {
-            format!("{server} restarts with")
+            concat_text!(server, " restarts with")
         } else {
-            format!("At {at}, {server} applies")
+            concat_text!(format!("At {at}, "), server, " applies")
         };
+
         match &message.restore {
-            // Some solutions apply their placeholder, or an empty snapshot in its place. Neither tells a service anything.
+            // Ignore index 0: some solutions apply their placeholder entry, or an empty snapshot in its
+            // place.
             _ if index == 0 && message.command.is_none() => None,
             Some(commands) => self.restore(server, index, commands.as_deref(), &sends),
             None => self.apply(server, index, message.command, &sends),
@@ -74,10 +79,14 @@ impl AppliedCommands {
         server: ServerId,
         index: u64,
         commands: Option<&[Option<u64>]>,
-        sends: &str,
+        sends: &Arg,
     ) -> Option<Finding> {
         let wrong = |what: String| {
-            Some(Finding::new(Check::RestoreSnapshot, server, format!("{sends} a snapshot {what}")))
+            Some(Finding::new(
+                Check::RestoreSnapshot,
+                server,
+                concat_text!(sends.clone(), " a snapshot ", what),
+            ))
         };
         let Some(commands) = commands else {
             return wrong("whose bytes no call of Snapshot has given".into());
@@ -92,9 +101,10 @@ impl AppliedCommands {
         None
     }
 
-    fn apply(&mut self, server: ServerId, index: u64, command: Option<u64>, sends: &str) -> Option<Finding> {
+    fn apply(&mut self, server: ServerId, index: u64, command: Option<u64>, sends: &Arg) -> Option<Finding> {
         let Service { last, highest, .. } = self.services[server.slot()];
-        let finding = |check, what: String| Finding::new(check, server, format!("{sends} {what}"));
+        let finding =
+            |check, what: String| Finding::new(check, server, concat_text!(sends.clone(), " ", what));
         // A server that saves lastApplied goes on from there after a restart.
         let may_follow = if last == 0 { highest } else { last };
         if index == 0 || index > may_follow + 1 {
@@ -103,6 +113,7 @@ impl AppliedCommands {
                 format!("index {index}, but the next index is {}", last + 1),
             ));
         }
+
         match self.first.get(index as usize - 1).copied() {
             None => self.first.push((command, server)),
             Some((first, by)) if first != command => {
@@ -110,18 +121,19 @@ impl AppliedCommands {
                 let log = &mut self.services[server.slot()].log;
                 log.truncate_after(Index(index - 1));
                 log.extend(&[Entry { term: Term(0), payload: command_payload(command) }]);
-                let earlier = if by == server { "it had".into() } else { format!("{by} has") };
-                let what = format!(
-                    "{} at index {index}, where {earlier} applied {}",
-                    describe(command),
-                    describe(first)
+                let earlier = if by == server { "it had".into() } else { concat_text!(by, " has") };
+                let sentence = concat_text!(
+                    "State Machine Safety is violated. ",
+                    sends.clone(),
+                    format!(" {} at index {index}, where ", describe(command)),
+                    earlier,
+                    format!(" applied {}", describe(first))
                 );
-                let mut finding = finding(Check::Property, what);
-                finding.sentence.insert_str(0, "State Machine Safety is violated. ");
-                return Some(finding);
+                return Some(Finding::new(Check::Property, server, sentence));
             }
             Some(_) => {}
         }
+
         self.advance(server, index.max(last));
         (index <= last)
             .then(|| finding(Check::ApplyOnce, format!("index {index} again")).into_habit(Cost::NoHarmSeen))
