@@ -1,27 +1,24 @@
-//! The page: Yew components around one `pieces::page::Page`.
+//! The web page: a Yew application that shows one moment of a run.
 //!
-//! **The page shows a moment.** Yew decides which elements exist; one loop of frames writes the
-//! transforms of what moves, as a function of virtual time. A view is a function of the world at a
-//! moment, the trace and the selection.
+//! Yew decides which elements exist. One loop of animation frames positions the moving ones, as a function of
+//! virtual time. Each view is a function of the world at that moment, the trace and the selection.
 //!
-//! Its layers, from the bottom up; each imports only from those below it (`cargo xtask check`):
+//! The layers, from the bottom up. Each imports only from those below it (`cargo xtask check`).
 //!
-//! | layer | what it is |
+//! | layer | what it holds |
 //! |---|---|
-//! | `store` | observable state, and stored keys |
-//! | `browser` | what the browser can do: no run, no component |
-//! | `words` | names and short texts for what is shown |
-//! | `setup` | what a run is set up with, as people write it |
-//! | `tank` | a run, its moment, its branches |
-//! | `runs` | where runs come from and where they stay |
-//! | `work` | long work in a worker |
-//! | `pieces` | what panels are made of |
-//! | `acts` | everything that can be done, as one table |
-//! | `picture` | what is drawn, and how |
+//! | `browser` | wrappers of browser APIs |
+//! | `labels` | short texts for servers, messages and faults |
+//! | `state` | the application's state: the open run, the open screen, and the stores |
+//! | `runs` | starting runs, reading them from the URL, and saving them in the browser |
+//! | `jobs` | long computations in a web worker or a sandbox |
+//! | `widgets` | shared buttons, dialogs, fields and tabs |
+//! | `commands` | everything that the user can do, as one table |
+//! | `picture` | the drawings of the cluster, its logs and its history |
 //! | `panels` | panels and dialogs |
-//! | `export` | pictures and files to take along |
+//! | `export` | pictures and files to download |
 //! | `screens` | Explore, Learn, Write your own, experiments, teaching and imports |
-//! | `page` | routing, keys, start |
+//! | `page` | the root component, routing, the keyboard and startup |
 
 mod acts;
 mod browser;

@@ -1,8 +1,8 @@
-//! The page's one run, and the moment of it that is shown. Everything on the page reads from here, and
-//! actions arrive here through `ui::acts`.
+//! The store of an open run: its timeline, the displayed moment, playback and the selection. Components read
+//! from it, and actions reach it through the page's commands.
 //!
-//! **Nothing that the page does for looking reaches the world**: speed, frame rate and selection are
-//! kept beside the run, never in it. No borrow is held while somebody is called back.
+//! **Viewing a run never changes its world.** Speed, frame rate and selection are kept outside the run. No
+//! borrow is held while a subscriber is called.
 
 mod author;
 mod facts;
@@ -47,48 +47,48 @@ pub const SPEED_MIN: f64 = 0.001;
 pub const SPEED_MAX: f64 = 10.0;
 /// The speed at which a message can be followed by eye.
 const SPEED_USUAL: f64 = 1.0 / 30.0;
-/// A message that travels for less than this, in real milliseconds, is not drawn by itself.
+/// Messages that travel for fewer real milliseconds than this are drawn as a flow, not individually.
 const FOLLOWED_MS: f64 = 140.0;
 
 struct Inner {
     keeper: &'static dyn Keeper,
     timeline: RefCell<Timeline>,
-    /// The branch that is told step by step, if one is.
+    /// The step-by-step walkthrough in progress.
     telling: RefCell<Option<Telling>>,
-    /// The branches that the page has added and the person has not changed, oldest first.
+    /// The branches that the page has added and the user has not changed, oldest first.
     generated: RefCell<Vec<BranchId>>,
-    /// What was looked at before, the last first.
+    /// The branches and runs that were open before, latest first.
     earlier: RefCell<VecDeque<Earlier>>,
-    /// A moment that is still sought, and whether time goes by once it is found.
+    /// The target of an unfinished seek, and whether to play on arrival.
     sought: Cell<Option<(Target, bool)>>,
-    /// Where to go once that is found.
+    /// A second target, to seek once the first is reached.
     then: Cell<Option<Target>>,
-    /// Whether it was said that the branch replays differently from its file.
+    /// The id of the notice which says that the branch replays differently from its file.
     warned: Cell<Option<u64>>,
-    /// How many of the broken promises the person has let pass.
+    /// How many of the run's violations the user has dismissed.
     heeded: Cell<usize>,
-    /// Whether a broken promise stops the run.
+    /// Whether a new violation pauses the run.
     stops: Cell<bool>,
     view_us: Cell<f64>,
     animation: RefCell<Animation>,
-    /// The speed that the person has set. Without one it is automatic.
+    /// The speed that the user has set. `None` means automatic.
     chosen_speed: Cell<Option<f64>>,
     playing: Cell<bool>,
-    /// Time stands still while another screen is open.
+    /// Whether another screen is open, which stops time.
     hidden: Cell<bool>,
     stores: StoreMap,
     selected: Cell<Option<Selected>>,
     notices: RefCell<NoticeQueue>,
     /// What guests have printed in this branch, by event.
     printed: RefCell<Vec<(u64, String)>>,
-    /// Grows with everything that somebody may want to show anew.
+    /// Incremented on each change that may need rendering.
     revision: Cell<u64>,
-    /// Which run this is: grows with each reset and load.
+    /// Incremented whenever another run or branch is opened.
     generation: Cell<u64>,
-    /// The revision that the subscribers know of.
+    /// The last revision of which subscribers were notified.
     told: Cell<u64>,
     since_told_ms: Cell<f64>,
-    /// Which part had its turn last.
+    /// The position in the rotation of parts that repaint when many messages are in flight.
     turn: Cell<usize>,
     subscribers: Signal,
     painters: Signal<dyn Fn(Moment)>,
@@ -96,7 +96,7 @@ struct Inner {
     frames: RefCell<Option<FrameLoop>>,
 }
 
-/// A handle on the page's one run. Cheap to clone; all clones are the same tank.
+/// A shared handle on an open run and the state of its view. Clones refer to the same store.
 #[derive(Clone)]
 pub struct Tank(Rc<Inner>);
 
@@ -107,10 +107,7 @@ impl PartialEq for Tank {
 }
 
 impl Tank {
-    /// A tank with a run that has just begun, playing.
-    ///
-    /// # Errors
-    /// When the setup or the starting state makes no run.
+    /// Creates a store with a new run, which is playing. Fails if the setup or the initial state is invalid.
     pub fn new(setup: &Setup, start: Start, keeper: &'static dyn Keeper) -> Result<Tank, RecordingError> {
         Tank::create(setup, start, keeper, prefs::read("stop").as_deref() != Some("off"))
     }
@@ -124,6 +121,7 @@ impl Tank {
     ) -> Result<Tank, RecordingError> {
         let timeline = Timeline::new(setup, start)?;
         keeper.begin(&timeline.document());
+
         Ok(Tank(Rc::new(Inner {
             keeper,
             timeline: RefCell::new(timeline),
@@ -156,7 +154,7 @@ impl Tank {
         })))
     }
 
-    /// Starts its frames.
+    /// Starts the loop of animation frames.
     pub fn install(&self) {
         let weak = Rc::downgrade(&self.0);
         let frames =
@@ -165,7 +163,8 @@ impl Tank {
         self.wake();
     }
 
-    /// State that a panel keeps beside this run. Its updates also reach the tank's subscribers.
+    /// Returns state of type `T` that a panel attaches to this run. Its updates also notify the run's
+    /// subscribers.
     pub fn store<T: Default + 'static>(&self) -> StoreRef<T> {
         self.0.stores.get_or_create(|| {
             let store = Observed::new(T::default());
@@ -174,6 +173,7 @@ impl Tank {
         })
     }
 
+    /// Forwards the notifications of `signal` to this store's subscribers.
     fn relay(&self, signal: &Signal) -> Subscriber {
         let weak = Rc::downgrade(&self.0);
         let subscriber: Subscriber =
@@ -182,20 +182,20 @@ impl Tank {
         subscriber
     }
 
-    /// Stops time while the run is out of sight, without pausing it.
+    /// Stops time while the run is off screen, without pausing it.
     pub fn set_hidden(&self, is_hidden: bool) {
         self.0.hidden.set(is_hidden);
         self.wake();
     }
 
-    // To look.
+    // Reading the run.
 
-    /// Looks at the run at the moment.
+    /// Calls `read` with the run at the current moment.
     pub fn with<T>(&self, look: impl FnOnce(&Run) -> T) -> T {
         look(self.0.timeline.borrow().run())
     }
 
-    /// Looks at everything: the branches, and what comes after the moment.
+    /// Calls `read` with the whole timeline, including other branches and later actions.
     pub fn look<T>(&self, look: impl FnOnce(&Timeline) -> T) -> T {
         look(&self.0.timeline.borrow())
     }
@@ -211,7 +211,6 @@ impl Tank {
         self.with(|run| run.world().now_us())
     }
 
-    /// Whether time goes by.
     #[must_use]
     pub fn is_playing(&self) -> bool {
         self.0.playing.get()
@@ -227,73 +226,77 @@ impl Tank {
         self.is_playing() && travel_us / 1000.0 / self.speed() < FOLLOWED_MS
     }
 
-    /// Grows with everything that somebody may want to show anew.
+    /// A counter of the changes that may need rendering.
     #[must_use]
     pub fn revision(&self) -> u64 {
         self.0.revision.get()
     }
 
-    /// Which run this is: grows with each reset and load.
+    /// A counter that grows whenever another run or branch is opened.
     #[must_use]
     pub fn generation(&self) -> u64 {
         self.0.generation.get()
     }
 
-    /// The run so far as data, up to the moment.
+    /// Returns the recording up to the current moment.
     #[must_use]
     pub fn recording(&self) -> Recording {
         self.with(Run::recording)
     }
 
-    /// The whole branch as data, with what comes after the moment.
+    /// Returns the recording of the whole branch, including actions after the current moment.
     #[must_use]
     pub fn whole_recording(&self) -> Recording {
         self.look(|timeline| timeline.recording().clone())
     }
 
-    // To act.
+    // Changing the run.
 
-    /// Does something to the world, now. In the past that begins a branch. Only `ui::acts` calls this.
-    ///
-    /// # Errors
-    /// Why it did nothing.
+    /// Applies an action at the current moment, or returns why the world refuses it. Acting in the past
+    /// creates a branch. Only the commands' dispatcher may call this.
     pub fn apply_action(&self, action: Action) -> Result<EventId, Refusal> {
         self.apply_actions(|timeline, note| {
             note(timeline.run().stamp(), &action);
             let result = timeline.act(action);
+
             if timeline.run().world().is_manual() {
-                // Time stands still, but disks finish their writes at once.
+                // Time is stopped in manual mode, but disk writes complete at once.
                 let now_us = timeline.run().world().now_us();
                 timeline.run_until(now_us);
             }
+
             if result.is_ok() {
-                // Trouble is over once something works.
+                // A successful action dismisses the errors that the user has seen.
                 self.0.notices.borrow_mut().remove_shown(Tone::Trouble);
             }
             result
         })
     }
 
-    /// Lets somebody do several things at once, or let time go by on the way. They call the function that
-    /// they are given with each action before they apply it. Only `ui::acts` calls this.
+    /// Lets `act` apply several actions, and advance time between them. It must pass each action to its
+    /// second argument first, which saves it. Only the commands' dispatcher may call this.
     pub fn apply_actions<T>(
         &self,
         act: impl FnOnce(&mut dyn Actor, &mut dyn FnMut(Stamp, &Action)) -> T,
     ) -> T {
         self.0.sought.set(None);
         self.0.keeper.go_on_in_copy();
+
         let measure = |timeline: &Timeline| (timeline.branch().id(), timeline.recording().actions.len());
         let (before, end) = self.look(measure);
         let in_the_past = !self.look(Timeline::is_at_end);
         if in_the_past {
             self.make_room_for_branch();
-            // Who acts now begins a branch, without the actions that come after the moment.
+            // Acting in the past creates a branch without the later actions. Save that branch before the new
+            // action.
             let events = self.with(|run| run.world().events());
             self.0.keeper.change(&self.document().forked(self.recording(), events));
         }
+
         let result = self.animate(|| {
             act(&mut *self.0.timeline.borrow_mut(), &mut |when, action| self.0.keeper.note(when, action))
         });
+
         let (after, actions) = self.look(measure);
         if after != before {
             self.branched();
@@ -305,9 +308,11 @@ impl Tank {
             self.claim_branch(after);
             self.end_playback();
         }
+
         if actions >= ACTIONS_MAX {
             self.notify(Tone::Trouble, say!("run-too-many-actions", most = ACTIONS_MAX));
         }
+
         self.passed();
         self.0.view_us.set(self.view_us().max(self.with(Run::stamp).at_us as f64));
         self.stop_if_struck();
@@ -315,12 +320,13 @@ impl Tank {
         result
     }
 
-    /// Lets time go by. What is broken is let pass, and a recording that has ended is left.
+    /// Starts playing. This dismisses current violations, and ends a finished walkthrough.
     pub fn play(&self) {
         self.heed();
         if self.is_told() {
             self.end_playback();
         }
+
         if let Some((target, _)) = self.0.sought.get() {
             self.0.sought.set(Some((target, true)));
             return;
@@ -328,7 +334,6 @@ impl Tank {
         self.set_playing(true);
     }
 
-    /// Stops time.
     pub fn pause(&self) {
         self.set_playing(false);
     }
@@ -339,17 +344,19 @@ impl Tank {
         }
     }
 
-    /// Stops time, and lets the next thing happen.
+    /// Pauses, and runs the next event.
     pub fn step_event(&self) {
         self.0.playing.set(false);
         self.0.sought.set(None);
         if self.is_told() {
             self.end_playback();
         }
+
         let stepped = self.animate(|| self.0.timeline.borrow_mut().step());
         self.0.view_us.set(self.now_us() as f64);
         self.passed();
         self.changed();
+
         if !stepped {
             self.notify(Tone::Note, say!("run-nothing-happens"));
         }
@@ -359,78 +366,80 @@ impl Tank {
     pub fn run_for(&self, us: u64) {
         self.find_now();
         self.reset_animation(None);
+
         let before = self.now_us();
         self.run_to(&mut self.0.timeline.borrow_mut(), before.saturating_add(us).min(RUN_US_MAX), u64::MAX);
         self.0.view_us.set(self.now_us() as f64);
+
         self.passed();
         self.stop_if_struck();
         self.changed();
     }
 
-    /// Lets everything happen that happens until then: at most `events` events, and only up to a broken
-    /// promise, or up to the end of what is told.
+    /// Runs at most `events` events, up to `until_us`. Stops early at a new violation or at the end of a
+    /// walkthrough.
     fn run_to(&self, timeline: &mut Timeline, until_us: u64, events: u64) {
         let told = self.0.telling.borrow().is_some() && !timeline.is_at_end();
         let most = timeline.run().world().events().saturating_add(events).min(EVENTS_MAX);
-        // What was broken before, or is let pass, does not stop it again.
+        // Earlier violations do not stop the run again.
         let known = timeline.run().violations().len();
         let until_us = if told { until_us.min(timeline.end_us()) } else { until_us };
+
         while timeline.next_us().is_some_and(|next_us| next_us <= until_us) {
             if timeline.run().world().events() >= most {
                 return;
             }
+
             timeline.step();
             let run = timeline.run();
             if run.violations().len() > known && self.is_struck(run) || told && timeline.is_at_end() {
                 return;
             }
         }
-        // In manual mode the end of a recording is a moment as well.
+
+        // No event is left before `until_us`, so only the clock remains to advance.
         timeline.run_until(until_us);
     }
 
-    /// Begins a new run in a state.
-    ///
-    /// # Errors
-    /// When the setup or the state makes no run; what was running goes on.
+    /// Starts a new run. If the setup or the initial state is invalid, the current run stays open.
     pub fn reset_to(&self, setup: &Setup, start: Start) -> Result<(), RecordingError> {
         self.put(Timeline::new(setup, start)?);
         self.play();
         Ok(())
     }
 
-    /// Does a whole recording, and shows where it ends, paused.
-    ///
-    /// # Errors
-    /// When the recording makes no run, or too long a one; what was running goes on.
+    /// Replays a recording, and pauses at its end. If it is invalid or too long, the current run stays open.
     pub fn load(&self, recording: &Recording) -> Result<(), RecordingError> {
         let mut timeline = Timeline::of(recording)?;
         if !timeline.seek(Target::End, EVENTS_MAX) {
             return Err(RecordingError::TooManyEvents(EVENTS_MAX));
         }
+
         self.put(timeline);
         self.pause();
         self.compare_with_its_file();
         Ok(())
     }
 
-    /// Shows another document. The one before can be gone back to.
+    /// Opens another timeline, and adds the previous one to the back history.
     fn put(&self, timeline: Timeline) {
         let before = self.0.timeline.replace(timeline);
         self.0.printed.take();
         self.0.generated.take();
+
         self.0.earlier.borrow_mut().retain(|earlier| matches!(earlier, Earlier::Document(..)));
-        // There is no way back to a run that was not kept, such as that of a lesson's earlier step.
+        // There is no way back to an unsaved run, such as that of a lesson's earlier step.
         if !self.0.keeper.id().is_empty()
             && (before.run().world().events() > 0 || before.branches().count() > 1)
         {
             self.push_earlier(Earlier::Document(self.0.keeper.id(), Box::new(before.document())));
         }
+
         self.0.keeper.begin(&self.document());
         self.show();
     }
 
-    /// Another run is shown, or another branch.
+    /// Resets the state of the view after another run or branch was opened.
     fn show(&self) {
         self.0.telling.replace(None);
         self.reset_animation(None);
@@ -438,20 +447,22 @@ impl Tank {
         if let Some(notice) = self.0.warned.take() {
             self.dismiss(notice);
         }
+
         self.0.view_us.set(self.now_us() as f64);
         self.0.heeded.set(0);
         self.0.selected.set(None);
+
         self.0.generation.set(self.0.generation.get() + 1);
         self.changed();
     }
 
-    /// Notes which moment is shown.
+    /// Checks that the run still replays as stored, and saves the current position.
     fn passed(&self) {
         self.compare_with_its_file();
         self.with(|run| self.0.keeper.passed(run.stamp(), run.world().events()));
     }
 
-    /// Notes that the branches have changed, or that another one is shown.
+    /// Saves the document after its branches changed or another branch was opened.
     fn note_branches(&self) {
         self.0.keeper.change(&self.document());
         self.changed();

@@ -1,4 +1,4 @@
-//! Short texts for what the page shows again and again.
+//! Short labels for servers, entries, messages and faults, shared by pictures and panels.
 
 use crate::i18n::{Arg, Said, all, say};
 use crate::kv::{Command, Op};
@@ -7,15 +7,14 @@ use crate::sim::options::Choice;
 use crate::sim::{Answer, Content, Fault, Outcome, Schedule, Server, World};
 use std::fmt::Display;
 
-/// A name and a value, as panels list them. Names of Raft's own fields stand as they are.
+/// A label and a value, as listed in a panel. The names of Raft's fields are not translated.
 pub type Line = (Arg, Arg);
 
-/// One of them.
 pub fn line(name: impl Into<Arg>, value: impl Into<Arg>) -> Line {
     (name.into(), value.into())
 }
 
-/// A clause as a sentence of its own: with a capital, where the language has any, and a full stop.
+/// Turns a clause into a sentence, by capitalising it and adding a full stop.
 #[must_use]
 pub fn sentence(clause: impl Display) -> String {
     let clause = clause.to_string();
@@ -24,11 +23,12 @@ pub fn sentence(clause: impl Display) -> String {
     format!("{first}{}{}", letters.as_str(), say!("full-stop"))
 }
 
-/// The classes of terms: first that of term 0, in which nobody leads.
+/// The CSS classes that colour terms. The first is for term 0, which has no leader.
 pub const TERM_CLASSES: [&str; 13] =
     ["t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8", "t9", "t10", "t11", "t12"];
 
-/// Which of them a term has. Colours repeat after the twelfth; the number is always written as well.
+/// Returns a term's index in [`TERM_CLASSES`]. Colours repeat after twelve terms, so the number is always
+/// shown too.
 #[must_use]
 pub fn term_colour(term: u64) -> usize {
     term.checked_sub(1).map_or(0, |n| n as usize % (TERM_CLASSES.len() - 1) + 1)
@@ -40,13 +40,13 @@ pub fn term_class(term: Term) -> &'static str {
     TERM_CLASSES[term_colour(term.0)]
 }
 
-/// What a server is, in a word.
+/// Returns a server's role, or "crashed" or "retired".
 #[must_use]
 pub fn role_word(server: &Server) -> Said {
     say!("panel-role", role = role_name(server))
 }
 
-/// The same, and whether it is paused.
+/// Returns a server's role, and whether it is paused.
 #[must_use]
 pub fn state_words(world: &World, server: &Server) -> Said {
     let is_unknown = world.is_black_box() && server.up && !server.node.is_leader();
@@ -72,7 +72,7 @@ fn role_name(server: &Server) -> &'static str {
     }
 }
 
-/// A speed, as people say it: 1/50 or 2.
+/// Formats a playback speed, such as `1/50` or `2`.
 #[must_use]
 pub fn speed_text(speed: f64) -> String {
     if speed < 0.95 {
@@ -83,7 +83,7 @@ pub fn speed_text(speed: f64) -> String {
     format!("{}", (speed * 10.0).round() / 10.0)
 }
 
-/// At most `most` characters of a text.
+/// Shortens a text to at most `most` characters, ending it with an ellipsis.
 #[must_use]
 pub fn clip(text: &str, most: usize) -> String {
     if text.chars().count() <= most {
@@ -92,14 +92,15 @@ pub fn clip(text: &str, most: usize) -> String {
     text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }
 
-/// A server's name in at most that many letters. Addresses differ at their ends.
+/// Shortens a server's name to at most `most` characters. A `host:port` keeps its end, where such names
+/// differ.
 #[must_use]
 pub fn clip_name(name: &str, most: usize) -> String {
     let backwards = |text: &str| text.chars().rev().collect::<String>();
     if name.contains(':') { backwards(&clip(&backwards(name), most)) } else { clip(name, most) }
 }
 
-/// What an entry says.
+/// Formats the payload of a log entry.
 #[must_use]
 pub fn payload_text(payload: &Payload) -> String {
     match payload {
@@ -112,7 +113,7 @@ pub fn payload_text(payload: &Payload) -> String {
     }
 }
 
-/// The same, but empty for an entry without a command: a no-op, or a placeholder of a typed state or a lesson.
+/// Like [`payload_text`], but empty for a no-op and for the placeholder entries of typed states and lessons.
 #[must_use]
 pub fn command_text(payload: &Payload) -> String {
     let is_placeholder = |command: Command| command.client == 0 && command.op.is_placeholder();
@@ -123,13 +124,13 @@ pub fn command_text(payload: &Payload) -> String {
     }
 }
 
-/// What a message of this kind is called; [`content_name`] has the kinds.
+/// Returns the label for a message kind from [`content_name`].
 #[must_use]
 pub fn kind_words(kind: &'static str) -> Said {
     say!("panel-message", kind)
 }
 
-/// What kind of message it is, as the catalogue selects by it.
+/// Returns a message's kind, as a selector for the translation catalogue.
 #[must_use]
 pub fn content_name(content: &Content) -> &'static str {
     match content {
@@ -139,7 +140,6 @@ pub fn content_name(content: &Content) -> &'static str {
     }
 }
 
-/// The same of a message between servers.
 fn message_name(message: &Message) -> &'static str {
     match &message.body {
         Body::RequestVote { .. } => "RequestVote",
@@ -163,7 +163,7 @@ fn message_name(message: &Message) -> &'static str {
     }
 }
 
-/// What a message says, line by line.
+/// Lists a message's fields.
 #[must_use]
 pub fn content_lines(content: &Content) -> Vec<Line> {
     match content {
@@ -186,7 +186,7 @@ pub fn content_lines(content: &Content) -> Vec<Line> {
     }
 }
 
-/// A message between servers, line by line, with the names of Figure 2.
+/// Lists the fields of a message between servers, with the names of Figure 2.
 fn message_lines(message: &Message) -> Vec<Line> {
     let mut lines = vec![line("term", message.term)];
     match &message.body {
@@ -269,7 +269,7 @@ fn message_lines(message: &Message) -> Vec<Line> {
     lines
 }
 
-/// The most entries of a message that are told one by one.
+/// The maximum number of a message's entries that are listed individually.
 const ENTRIES_MAX: usize = 6;
 
 /// Why a follower did not append what it was sent.
@@ -285,13 +285,13 @@ fn refusal_text(outcome: &AppendOutcome) -> Option<Said> {
     }
 }
 
-/// How a read is answered, in a few words.
+/// Returns the label of a read mode.
 #[must_use]
 pub fn mode_text(mode: ReadMode) -> Said {
     say!("panel-read-mode", mode = mode.name())
 }
 
-/// What a server answers to a client.
+/// Formats a server's reply to a client.
 #[must_use]
 pub fn answer_text(answer: &Answer) -> Said {
     match answer {
@@ -302,7 +302,7 @@ pub fn answer_text(answer: &Answer) -> Said {
     }
 }
 
-/// What a client knows in the end.
+/// Formats the final outcome of a client's request.
 #[must_use]
 pub fn outcome_text(outcome: &Outcome) -> String {
     match outcome {
@@ -312,7 +312,7 @@ pub fn outcome_text(outcome: &Outcome) -> String {
     }
 }
 
-/// What a fault is called in the list, and what it does in a sentence.
+/// Returns a fault's label and a sentence that describes it.
 #[must_use]
 pub fn fault_text(fault: Fault) -> (Said, Said) {
     match fault {

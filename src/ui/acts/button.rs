@@ -1,4 +1,4 @@
-//! Buttons for acts: disabled, with the reason, when the act would do nothing.
+//! Buttons for page commands. An unavailable command's button is disabled, and shows the reason.
 
 use super::{Do, Does, Look, On, Place, Scene, at};
 use crate::i18n::Said;
@@ -8,22 +8,21 @@ use crate::ui::pieces::context::{use_page, use_tank, use_view_of};
 use crate::ui::words::sentence;
 use yew::prelude::*;
 
-/// What the button of an act needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct DoProps {
-    /// The act.
     pub act: &'static Do,
-    /// What it acts on.
+    /// The command's target.
     pub on: On,
-    /// Whether its key stands on the button; else it is told with the hint.
+    /// Whether the shortcut is shown on the button, instead of in its tooltip.
     #[prop_or_default]
     pub shows_key: bool,
-    /// Whether the Tab key passes it by, since the act has another button.
+    /// Whether the Tab key skips this button, because the command has another one.
     #[prop_or_default]
     pub skips_tab: bool,
 }
 
-/// The button of an act; none where the act is not offered. It stays focusable when it would do nothing, so that the reason can be read.
+/// A command's button, or nothing if the command is hidden. It stays focusable when disabled, so the reason
+/// can be read.
 #[component]
 pub fn DoButton(props: &DoProps) -> Html {
     let (tank, page) = (use_tank(), use_page());
@@ -32,12 +31,14 @@ pub fn DoButton(props: &DoProps) -> Html {
     let look = use_view_of(tank.clone(), page.clone(), move |tank, page| act.look(&Scene { tank, page }, on));
     let Some(look) = &*look else { return html! {} };
     let Look { label, hint, pressed, icon, why_not, spoken } = look.clone();
+
     let idle = why_not.is_some();
     let onclick = move |_: MouseEvent| {
         if !idle {
             act.perform(&Scene { tank: &tank, page: &page }, on);
         }
     };
+
     let hint = hint.map(String::from).unwrap_or_default();
     let sentence = match &why_not {
         Some(why) => sentence(why),
@@ -45,6 +46,7 @@ pub fn DoButton(props: &DoProps) -> Html {
         None => format!("{hint} ({})", act.key),
     };
     let may_refuse = matches!(act.does, Does::Actions(_)) || why_not.is_some();
+
     html! {
         <button type="button" class={classes!("button", act.class)} data-do={act.name} tabindex={skips_tab.then_some("-1")} aria-pressed={pressed.map(|on| on.to_string())}
             aria-disabled={may_refuse.then(|| why_not.is_some().to_string())} aria-label={spoken.map(String::from)}
@@ -60,7 +62,7 @@ fn draw(act: &'static Do) -> Html {
     html! { <DoButton key={act.name} {act} on={On::All} /> }
 }
 
-/// The buttons at a place, for acts on the run or the page.
+/// Renders the buttons at a location, for commands that need no target.
 pub fn draw_at(place: Place) -> Html {
     at(place).map(draw).collect()
 }
@@ -69,7 +71,7 @@ pub fn draw_named(name: &str) -> Html {
     super::named(name).map(draw).unwrap_or_default()
 }
 
-/// The buttons of all acts at a place, for one thing, in a group with a name.
+/// Renders the buttons at a location for one target, as a labelled group.
 pub fn group(name: Said, place: Place, on: On) -> Html {
     html! {
         <div class="actions" role="group" aria-label={name.to_string()}>
@@ -78,23 +80,20 @@ pub fn group(name: Said, place: Place, on: On) -> Html {
     }
 }
 
-/// What the button of a single action needs: one whose values come from a form.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ActProps {
-    /// What it does.
     pub action: Action,
-    /// What stands on it.
     pub label: AttrValue,
-    /// What it is for, in a sentence.
+    /// The tooltip.
     #[prop_or_default]
     pub hint: AttrValue,
-    /// More classes.
+    /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
-    /// Its name, for programs.
+    /// The `data-do` attribute, by which scripts find the button.
     #[prop_or_default]
     pub name: Option<AttrValue>,
-    /// Called after it was done.
+    /// Called after the action was dispatched.
     #[prop_or_default]
     pub done: Callback<()>,
 }
@@ -113,6 +112,7 @@ pub fn ActionButton(props: &ActProps) -> Html {
                 done.emit(());
             }
         });
+
     let sentence = why.as_deref().map_or(props.hint.to_string(), sentence);
     html! {
         <button type="button" class={classes!("button", props.class.clone())} data-do={props.name.clone()} aria-disabled={why.is_some().to_string()}

@@ -1,4 +1,4 @@
-//! The whole cluster: its network, manual mode, what clients ask.
+//! Commands for the whole cluster: crashing the leader, partitions, manual mode and client requests.
 
 use super::{Do, Does, Place, ROW, Scene, Text};
 use crate::i18n::{all, say};
@@ -9,7 +9,7 @@ use crate::ui::words::schedule_text;
 
 const CLUSTER: Do = Do { place: Place::Cluster, ..ROW };
 
-/// The two sides of the partition that is put together, if both have a server.
+/// Returns the two sides of the partition being built, or `None` if one is empty.
 fn sides(scene: &Scene) -> Option<Vec<ServerSet>> {
     let all = ServerSet::first(scene.world(|world| world.servers().len() as u8));
     let side = scene.page.partition.filter(|side| !side.is_empty() && *side != all)?;
@@ -21,14 +21,13 @@ fn leader(world: &World) -> Option<ServerId> {
     world.leader().map(|server| server.node.id())
 }
 
-/// Brings every server back that is down or paused.
+/// Returns the actions that restart all crashed servers and resume all paused ones.
 fn bring_all_back(world: &World) -> Vec<Action> {
     let stopped = world.servers().iter().filter(|server| !server.is_active() && !server.retired);
     let back = |up: bool, server| if up { Action::Resume { server } } else { Action::Restart { server } };
     stopped.map(|server| back(server.up, server.node.id())).collect()
 }
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
         name: "ask",

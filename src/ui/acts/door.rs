@@ -1,5 +1,5 @@
-//! The one way from the page to the world. Rows of the table take it, and so do actions with values of their own: from a form, a
-//! drag, an example, the console or a program.
+//! Dispatches actions to the run, subject to the open lesson's restrictions. Every action on the page passes
+//! through here, whether it comes from a command, a form, a drag, the console or a script.
 
 use super::offered::allow;
 use crate::console::{Line, Shell};
@@ -7,7 +7,7 @@ use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal};
 use crate::ui::tank::{Tank, Tone};
 
-/// Why an action would do nothing now; nothing if it would do something.
+/// Returns why an action would be refused now, or `None` if it would be applied.
 #[must_use]
 pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
     tank.look(|timeline| {
@@ -15,29 +15,28 @@ pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
         if let Err(refusal) = timeline.check_guests(action) {
             return Some(refusal);
         }
+
         if let Action::SetClock { server, .. }
         | Action::SetDisk { server, .. }
         | Action::StallDisk { server, .. } = *action
         {
-            // It would do something, to a clock and a disk that nobody will use.
+            // The world would accept this, but a retired server never uses its clock or disk again.
             if world.server(server).is_some_and(|it| it.retired) {
                 return Some(Refusal::Retired { server });
             }
         }
+
         allow(tank, action).and_then(|()| world.check(action)).err()
     })
 }
 
-/// Applies an action, unless the open lesson forbids it.
-///
-/// # Errors
-/// Why it did nothing.
+/// Applies an action, or returns why the open lesson or the world refuses it.
 pub fn attempt(tank: &Tank, action: Action) -> Result<EventId, Refusal> {
     allow(tank, &action)?;
     tank.apply_action(action)
 }
 
-/// As [`attempt`], but a refusal becomes a notice.
+/// Like [`attempt`], but shows a refusal as a notice.
 pub fn act(tank: &Tank, action: Action) {
     if let Err(refusal) = attempt(tank, action) {
         tank.notify(Tone::Trouble, say!("page-refused", why = refusal.to_string()));

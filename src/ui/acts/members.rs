@@ -1,4 +1,4 @@
-//! Who the cluster is made of: servers that are added, removed, made to lead.
+//! Commands that add and remove servers, and transfer leadership.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
 use crate::i18n::{Arg, Said, say};
@@ -17,12 +17,12 @@ const ADD: Do = Do {
     ..ROW
 };
 
-/// The next server that can be added, if there is a name left.
+/// Returns the id of the next server to add, or `None` if the cluster is full.
 fn next(scene: &Scene) -> Option<ServerId> {
     ServerId::new(scene.world(|world| world.servers().len() as u8) + 1)
 }
 
-/// Its name, for the words on a button.
+/// Returns the name of the next server to add, for labels.
 fn next_name(scene: &Scene) -> Arg {
     next(scene).map_or_else(|| "".into(), Arg::from)
 }
@@ -31,8 +31,8 @@ fn no_other(scene: &Scene, _: On) -> Option<Said> {
     scene.world(|world| in_sight(world).is_joint()).then(|| say!("act-change-under-way"))
 }
 
-/// Starts a new server and asks the leader to take it in. Why it does not, if it does not, is a notice;
-/// the server is there all the same, and is selected.
+/// Boots a new server, selects it, and asks the leader to add it. If the leader refuses, the server stays
+/// outside the cluster and a notice says why.
 fn add(scene: &Scene, learner: bool) {
     let tank = scene.tank;
     let Some(server) = next(scene) else {
@@ -49,12 +49,12 @@ fn add(scene: &Scene, learner: bool) {
     tank.select(Some(Selected::Server(server)));
 }
 
-/// The change of the configuration for the server that is acted on.
+/// Returns the membership change for the target server.
 fn change(on: On, change: fn(ServerId) -> Change) -> Vec<Action> {
     if let On::Server(id) = on { vec![Action::Change { change: change(id), at: None }] } else { Vec::new() }
 }
 
-/// Whether the configuration in sight can be changed in that way.
+/// Whether the displayed configuration allows this change for the target server.
 fn can(scene: &Scene, on: On, change: fn(ServerId) -> Change) -> bool {
     let On::Server(id) = on else { return false };
     scene.world(|world| in_sight(world).changed_by(change(id)).is_ok())
@@ -66,7 +66,7 @@ fn is_member(scene: &Scene, on: On) -> bool {
     scene.world(|world| in_sight(world).members().contains(id))
 }
 
-/// Whether the server can be made to lead: it votes, and does not lead.
+/// Whether leadership can be transferred to the target: a running voter that is not the leader.
 fn may_lead(scene: &Scene, on: On) -> bool {
     let On::Server(id) = on else { return false };
     let follows =
@@ -74,7 +74,6 @@ fn may_lead(scene: &Scene, on: On) -> bool {
     scene.world(|world| in_sight(world).voters.contains(id) && follows(world))
 }
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
         name: "add",

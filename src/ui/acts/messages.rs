@@ -1,4 +1,4 @@
-//! Messages on their way, and the links that they take.
+//! Commands for messages in flight and for network links.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text, shortcut};
 use crate::i18n::{Arg, say};
@@ -9,12 +9,12 @@ use crate::ui::tank::{Selected, Tone};
 const MESSAGE: Do = Do { on: Kind::Message, place: Place::Message, ..ROW };
 const WAY: Do = Do { on: Kind::Way, place: Place::Way, class: "small", ..ROW };
 
-/// The action on the message that is acted on.
+/// Builds an action for the target message.
 fn one(on: On, action: impl FnOnce(PacketName) -> Action) -> Vec<Action> {
     if let On::Message(message) = on { vec![action(message)] } else { Vec::new() }
 }
 
-/// The action on the direction that is acted on.
+/// Builds an action for the target link.
 fn way(on: On, action: impl FnOnce(ServerId, ServerId) -> Action) -> Vec<Action> {
     if let On::Way(from, to) = on { vec![action(from, to)] } else { Vec::new() }
 }
@@ -29,17 +29,16 @@ fn is_cut(scene: &Scene, on: On) -> bool {
     scene.world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
 }
 
-/// Who sends in the direction that is acted on, for the words on a button.
+/// Returns the name of the target link's sender, for labels.
 fn sender(on: On) -> Arg {
     if let On::Way(from, _) = on { from.into() } else { "".into() }
 }
 
-/// Who receives in it.
+/// Returns the name of the target link's receiver, for labels.
 fn receiver(on: On) -> Arg {
     if let On::Way(_, to) = on { to.into() } else { "".into() }
 }
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     shortcut("next-message", "M", || say!("act-next-message-key"), |scene, _| select_next(scene, 1)),
     shortcut("previous-message", "N", || say!("act-previous-message-key"), |scene, _| select_next(scene, -1)),
@@ -132,7 +131,7 @@ pub const ROWS: &[Do] = &[
     },
 ];
 
-/// Selects another message, in the order of their arrivals.
+/// Selects the next (`by` = 1) or previous (-1) message in flight, by arrival time.
 fn select_next(scene: &Scene, by: isize) {
     let names = scene.world(|world| {
         let names = world.network().packets().map(|packet| (packet.arrives_us, packet.name));
@@ -142,11 +141,13 @@ fn select_next(scene: &Scene, by: isize) {
         Some(Selected::Message(name)) => names.iter().position(|(_, other)| *other == name),
         _ => None,
     };
+
     let count = names.len() as isize;
     if count == 0 {
         scene.tank.notify(Tone::Note, say!("act-no-message"));
         return;
     }
+
     let first = if by > 0 { 0 } else { count - 1 };
     let place = here.map_or(first, |here| (here as isize + by).rem_euclid(count));
     scene.tank.select(Some(Selected::Message(names[place as usize].1)));

@@ -1,11 +1,11 @@
-//! Everything that can be done on the page, as one table ([`all`]). Buttons, keys, the list of keys, the reasons on disabled buttons,
-//! addresses with `?do=`, `window.wavetank.do` and the acts that a lesson allows come from it.
+//! Page commands: everything that the user can do, as one table ([`all`]). Buttons, shortcuts, `?do=` in
+//! URLs, `window.wavetank.do` and the tools of lessons are all derived from it.
 //!
-//! An act has a name, words, a key, a place where it is offered, something that it acts on, a reason when it would do nothing, and
-//! what it does. **A new act is a new row**, in the file of its group.
+//! **To add a command, add a row** to the file of its group.
 //!
-//! **Every action reaches the run through `door.rs`**, which asks the open lesson first (`tests/it/project/architecture.rs`). A control whose
-//! action has values of its own, such as a form, needs no row: it calls [`act`].
+//! **Every action reaches the run through `dispatch.rs`**, which checks the open lesson's restrictions first
+//! (`tests/it/project/architecture.rs`). A control that builds its own action, such as a form, needs no row:
+//! it calls [`act`].
 
 mod button;
 mod cluster;
@@ -35,34 +35,29 @@ use crate::ui::tank::{Selected, Tank, Tone};
 use crate::ui::words::{clip, sentence};
 use offered::is_offered;
 
-/// What an act acts on.
+/// The thing that a command is applied to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum On {
-    /// The run, or the page.
+    /// The whole run, or the page.
     All,
-    /// A server.
     Server(ServerId),
-    /// A message on its way.
+    /// A message in flight.
     Message(PacketName),
     /// One direction of a link: sender, receiver.
     Way(ServerId, ServerId),
 }
 
-/// What kind of thing an act acts on.
+/// The kind of target that a command needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// [`On::All`].
     All,
-    /// [`On::Server`].
     Server,
-    /// [`On::Message`].
     Message,
-    /// [`On::Way`].
     Way,
 }
 
 impl Kind {
-    /// Its name, for programs.
+    /// The kind's name in `window.wavetank.acts()` and in the catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -74,38 +69,38 @@ impl Kind {
     }
 }
 
-/// Where an act has its button.
+/// Where a command's button appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// Nowhere: it has a key, or a form of its own.
+    /// In no group of buttons. The command has a shortcut.
     Nowhere,
-    /// The buttons that let time go by.
+    /// The playback controls.
     Play,
-    /// The buttons about the whole cluster.
+    /// The controls for the whole cluster.
     Cluster,
-    /// The same, while a partition is put together.
+    /// The controls shown while a partition is being built.
     Partition,
     /// The buttons that begin a run.
     Begin,
     /// The top of the page.
     Header,
-    /// The bar below it, while the tools are open.
+    /// The bar below the header, while the tools are open.
     Toolbar,
-    /// The menu there, with what concerns files.
+    /// The toolbar's file menu.
     File,
-    /// The row with the seas and the members.
+    /// The toolbar's row for fault presets and membership.
     Stage,
-    /// The menu there, with the seas.
+    /// The menu of fault presets.
     Seas,
     /// The panel of members.
     Members,
-    /// A server's details: what can be done to it at any time.
+    /// A server's details: the general commands.
     Server,
-    /// A server's details: what the leader can be asked about it.
+    /// A server's details: membership changes and leadership transfer.
     Membership,
     /// A server's details: disk, snapshot and clock.
     Faults,
-    /// A server's details: what it can send to another one.
+    /// A server's details: sending a message to a peer.
     Sends,
     /// A message's details.
     Message,
@@ -113,30 +108,26 @@ pub enum Place {
     Way,
 }
 
-/// What an act looks at and acts through.
+/// The state that a command reads and changes.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
-    /// The run.
     pub tank: &'a Tank,
-    /// What is open on the page.
     pub page: &'a Page,
 }
 
 impl Scene<'_> {
-    /// Looks at the world at the moment.
+    /// Calls `read` with the world at the current moment.
     fn world<T>(&self, look: impl FnOnce(&World) -> T) -> T {
         self.tank.with(|run| look(run.world()))
     }
 }
 
-/// A text of an act.
+/// A command's label or tooltip.
 #[derive(Clone, Copy)]
 pub enum Text {
-    /// There is none.
     None,
-    /// Always the same.
     Is(fn() -> Said),
-    /// Depending on what there is.
+    /// Depends on the state and the target.
     Of(fn(&Scene, On) -> Said),
 }
 
@@ -150,53 +141,50 @@ impl Text {
     }
 }
 
-/// What an act does.
+/// What a command does when it runs.
 #[derive(Clone, Copy)]
 pub enum Does {
-    /// These actions, one after the other. It would do nothing if the first one would not.
+    /// Applies these actions in order. The command is disabled if the world would refuse the first.
     Actions(fn(&World, On) -> Vec<Action>),
-    /// Something beside the world: to time, to what is shown.
+    /// Calls a function, for example to control playback or open a dialog.
     This(fn(&Scene, On)),
 }
 
-/// Something that can be done.
+/// Something that the user can do: one row of the command table.
 #[derive(Clone, Copy)]
 pub struct Do {
-    /// Its name, for programs: on its button (`data-do`), in addresses, in `window.wavetank.do`.
+    /// The command's id in `data-do`, `?do=` and `window.wavetank.do`.
     pub name: &'static str,
-    /// What it acts on.
     pub on: Kind,
-    /// Where its button is.
     pub place: Place,
-    /// Whether it is also offered right beside the selected server or message.
+    /// Whether the command also appears right beside the selected server or message.
     pub beside: bool,
-    /// Its key, as the list of keys shows it; empty if it has none.
+    /// The keyboard shortcut, spelled as in the list of shortcuts. Empty if there is none.
     pub key: &'static str,
-    /// The command of the console that does the same; empty if there is none.
+    /// The equivalent console command. Empty if there is none.
     pub command: &'static str,
-    /// The words on its button.
+    /// The text on the button.
     pub label: Text,
-    /// What it is for, in a sentence without a full stop.
+    /// The tooltip: a sentence without a full stop.
     pub hint: Text,
-    /// What the list of keys says of it, if its hint does not.
+    /// The description in the list of shortcuts, if it differs from the hint.
     pub told: Option<fn() -> Said>,
-    /// More classes of its button.
+    /// Additional CSS classes for the button.
     pub class: &'static str,
-    /// The picture on its button: an SVG path in a square of 20.
+    /// The button's icon, as an SVG path in a 20 × 20 box.
     pub icon: Option<fn(&Scene) -> &'static str>,
-    /// Whether it is a switch that is on.
+    /// For a toggle, whether it is on.
     pub pressed: Option<fn(&Scene) -> bool>,
-    /// What a screen reader says in the place of the words on its button.
+    /// The text that screen readers announce instead of the label.
     pub spoken: Option<fn(&Scene) -> Said>,
-    /// Whether it is offered at all now.
+    /// Whether the command is shown in the current state.
     pub shows: fn(&Scene, On) -> bool,
-    /// Why it would do nothing now, apart from what the world says of its actions: a clause without a full stop.
+    /// A reason to disable the command other than the world's refusal, as a clause without a full stop.
     pub unless: fn(&Scene, On) -> Option<Said>,
-    /// What it does.
     pub does: Does,
 }
 
-/// What all rows have in common: each says only in what it differs.
+/// The default values of a command. Each row lists only its differences.
 const ROW: Do = Do {
     name: "",
     on: Kind::All,
@@ -216,54 +204,51 @@ const ROW: Do = Do {
     does: Does::This(|_, _| {}),
 };
 
-/// An act that has a key and no button.
+/// Defines a command that has a shortcut and no button.
 const fn shortcut(name: &'static str, key: &'static str, told: fn() -> Said, does: fn(&Scene, On)) -> Do {
     Do { name, key, told: Some(told), does: Does::This(does), ..ROW }
 }
 
-/// Acts are told apart by their names.
+/// Commands are compared by name, which is unique.
 impl PartialEq for Do {
     fn eq(&self, other: &Do) -> bool {
         self.name == other.name
     }
 }
 
-/// Everything that can be done, in the order in which buttons stand.
+/// Lists all commands, in the order of their buttons.
 pub fn all() -> impl Iterator<Item = &'static Do> {
     [time::ROWS, cluster::ROWS, seas::ROWS, members::ROWS, servers::ROWS, messages::ROWS, page::ROWS]
         .into_iter()
         .flatten()
 }
 
-/// The act of that name.
+/// Finds a command by name.
 pub fn named(name: &str) -> Option<&'static Do> {
     all().find(|act| act.name == name)
 }
 
-/// The acts that are offered at a place.
+/// Lists the commands whose buttons are at a location.
 pub fn at(place: Place) -> impl Iterator<Item = &'static Do> {
     all().filter(move |act| act.place == place)
 }
 
-/// How an act shows now.
+/// The current appearance of a command's button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Look {
-    /// The words on its button.
     pub label: Option<Said>,
-    /// What it is for.
     pub hint: Option<Said>,
-    /// Whether it is a switch, and on.
+    /// For a toggle, whether it is on.
     pub pressed: Option<bool>,
-    /// The picture on its button.
     pub icon: Option<&'static str>,
-    /// What a screen reader says in the place of the words on its button.
+    /// The text that screen readers announce instead of the label.
     pub spoken: Option<Said>,
-    /// Why it would do nothing.
+    /// Why the button is disabled, if it is.
     pub why_not: Option<String>,
 }
 
 impl Do {
-    /// How it shows now; nothing where it is not offered.
+    /// Returns the appearance of the command's button, or `None` if it is hidden.
     #[must_use]
     pub fn look(&self, scene: &Scene, on: On) -> Option<Look> {
         (self.is_offered(scene.tank) && (self.shows)(scene, on)).then(|| Look {
@@ -276,13 +261,13 @@ impl Do {
         })
     }
 
-    /// Whether it is offered at all: a step of a lesson may need only some of what acts on the cluster.
+    /// Whether the open lesson allows this command. Lessons restrict only commands that affect the cluster.
     fn is_offered(&self, tank: &Tank) -> bool {
         let by_lessons = || TOOLS.iter().any(|(name, _)| *name == self.name);
         is_offered(tank, self.name) || !matches!(self.does, Does::Actions(_)) && !by_lessons()
     }
 
-    /// Why it would do nothing now, in words without a full stop.
+    /// Returns why the command is unavailable now, as a clause without a full stop.
     #[must_use]
     pub fn why_not(&self, scene: &Scene, on: On) -> Option<String> {
         if !self.is_offered(scene.tank) {
@@ -291,22 +276,24 @@ impl Do {
         if let Some(why) = (self.unless)(scene, on) {
             return Some(why.into());
         }
+
         let Does::Actions(actions) = self.does else { return None };
         let first = scene.world(|world| actions(world, on).into_iter().next());
         first.and_then(|action| door::refusal(scene.tank, &action)).map(|why| why.to_string())
     }
 
-    /// What the list of keys says of it.
+    /// Returns the command's description for the list of shortcuts.
     #[must_use]
     pub fn in_the_list_of_keys(&self, scene: &Scene) -> String {
         self.told.map_or(self.hint, Text::Is).resolve(scene, On::All).map(String::from).unwrap_or_default()
     }
 
-    /// Does it. Why it would do nothing, if so, becomes a notice.
+    /// Runs the command, or shows a notice that says why it is unavailable.
     pub fn perform(&self, scene: &Scene, on: On) {
         if let Some(why) = self.why_not(scene, on) {
             return scene.tank.notify(Tone::Trouble, sentence(why));
         }
+
         match self.does {
             Does::This(does) => does(scene, on),
             Does::Actions(actions) => {
@@ -317,10 +304,7 @@ impl Do {
         }
     }
 
-    /// What it would act on, as things are selected: for keys. A sentence that says what to select first.
-    ///
-    /// # Errors
-    /// When nothing of its kind is selected.
+    /// Returns the selected item as the command's target. The error tells the user what to select first.
     pub fn on_selected(&self, tank: &Tank) -> Result<On, String> {
         match (self.on, tank.selected()) {
             (Kind::All, _) => Ok(On::All),
@@ -332,10 +316,7 @@ impl Do {
     }
 }
 
-/// Does what a text names: an act, and for one that acts on a server its name after a space or colon, such as `crash S1`.
-///
-/// # Errors
-/// A sentence that says why nothing can be done.
+/// Parses and runs a command such as `crash S1` or `crash:S1`. An error is a message for the user.
 pub fn perform_named(scene: &Scene, text: &str) -> Result<(), String> {
     let mut words = text.split([' ', ':', '+']).filter(|word| !word.is_empty());
     let name = words.next().unwrap_or_default();
@@ -348,12 +329,14 @@ pub fn perform_named(scene: &Scene, text: &str) -> Result<(), String> {
         let there = id.ok().filter(|id| scene.world(|world| world.server(*id).is_some()));
         there.ok_or_else(|| say!("act-no-server", server = clip(word, 20)).into())
     };
+
     let on = match act.on {
         Kind::All => On::All,
         Kind::Server => On::Server(server(words.next())?),
         Kind::Way => On::Way(server(words.next())?, server(words.next())?),
         Kind::Message => act.on_selected(scene.tank)?,
     };
+
     if let Some(why) = act.why_not(scene, on) {
         return Err(why);
     }

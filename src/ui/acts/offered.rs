@@ -1,4 +1,4 @@
-//! What can be done to the cluster: everything, or what the open step of a lesson needs.
+//! Restricts the available commands and actions to those that the open step of a lesson allows.
 
 use crate::i18n::say;
 use crate::learn::lesson::Task;
@@ -6,25 +6,25 @@ use crate::sim::{Action, Refusal};
 use crate::ui::tank::Tank;
 use std::rc::Rc;
 
-/// What a step of a lesson offers.
+/// The commands and actions that a step of a lesson allows.
 pub struct Offer {
-    /// The names of its acts.
+    /// The names of the allowed commands.
     pub acts: Vec<String>,
-    /// Its task, which judges single actions, whichever control they come from.
+    /// The step's task, which can forbid individual actions from any control.
     pub task: Option<Rc<Task>>,
 }
 
-/// Offers only this from now on, or everything again.
+/// Sets the restrictions, or lifts them with `None`.
 pub fn offer(tank: &Tank, offer: Option<Offer>) {
     tank.store().update(|current| *current = offer);
 }
 
-/// Whether a step of a lesson decides what is offered.
+/// Whether a lesson restricts the commands.
 pub(super) fn is_restricted(tank: &Tank) -> bool {
     tank.store::<Option<Offer>>().read().is_some()
 }
 
-/// Whether the act of that name is offered.
+/// Whether the command with this name is allowed.
 pub(super) fn is_offered(tank: &Tank, act: &str) -> bool {
     let offer = tank.store::<Option<Offer>>();
     offer.read().as_ref().is_none_or(|offer| offer.acts.iter().any(|name| name == act))

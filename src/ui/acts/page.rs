@@ -1,4 +1,4 @@
-//! The page: what is open, where runs come from and go to.
+//! Commands for the page itself: dialogs, tabs, themes, and starting, opening and saving runs.
 
 use super::{Do, Does, On, Place, ROW, Scene, Text, shortcut};
 use crate::explain::{Headline, headline};
@@ -19,10 +19,9 @@ const FILE: Do = Do { place: Place::File, ..ROW };
 /// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
 const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
 
-/// The name of the field by which files are chosen.
+/// The element id of the hidden file input.
 pub const FILES_ID: &str = "open-files";
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
         name: "diagram",
@@ -194,7 +193,7 @@ pub const ROWS: &[Do] = &[
     },
     Do {
         name: "language",
-        // In the other language: who needs it may read no word of this one.
+        // Label the button in the target language, since its user may not read the current one.
         label: Text::Of(|scene, _| say!("act-language", name = scene.page.language.next().name)),
         hint: Text::Of(|scene, _| say!("act-language-hint", next = scene.page.language.next().code)),
         does: Does::This(switch_language),
@@ -251,7 +250,7 @@ fn arrange(scene: &Scene, arrangement: Arrangement) {
     scene.page.dispatch(Change::Arrange(Some(arrangement).filter(|it| scene.page.arrangement != Some(*it))));
 }
 
-/// Speaks the next language as soon as its words are there; without them the page stays as it is, and says so.
+/// Switches to the next language once its catalogue has loaded, or shows an error.
 fn switch_language(scene: &Scene, _: On) {
     let page = scene.page.clone();
     spawn_local(async move {

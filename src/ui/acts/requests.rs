@@ -1,4 +1,4 @@
-//! What the person asks of the cluster, typed in a small field.
+//! Submits the client requests that the user types into the write field.
 
 use super::offered::is_restricted;
 use crate::console::{Command, other_meaning, parse, request};
@@ -9,7 +9,7 @@ use crate::sim::Action;
 use crate::ui::tank::{Tank, Tone};
 use crate::ui::words;
 
-/// What is asked when nothing was typed: x, y and z in turn, with a number that grows.
+/// Returns the default request for an empty field: writes to x, y and z in turn, with increasing values.
 #[must_use]
 pub fn next(tank: &Tank) -> String {
     let asked = tank.with(|run| {
@@ -26,8 +26,8 @@ pub fn is_console_command(tank: &Tank, text: &str) -> bool {
     !is_restricted(tank) && !matches!(parse(text), Ok(Command::Ask(..) | Command::Nothing) | Err(_))
 }
 
-/// Asks this of the cluster; nothing typed asks the next small thing. A read is answered by that mode, else as the options say.
-/// What is not understood is not sent, and it is said how to write it. Whether it was sent.
+/// Parses and submits a client request, or the default one if `text` is empty. `mode` overrides the options'
+/// read mode. Returns whether the request was sent; if not, a notice says why.
 pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>) -> bool {
     let text = if text.trim().is_empty() { next(tank) } else { text.to_owned() };
     let (op, own_to, own_mode) = match request(&text) {
@@ -37,6 +37,7 @@ pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>
             return false;
         }
     };
+
     let note = other_meaning(&op);
     let to = own_to.or(to);
     // The steps of a lesson count on the order of requests, which only a single client keeps.
@@ -49,7 +50,8 @@ pub fn ask(tank: &Tank, text: &str, to: Option<ServerId>, mode: Option<ReadMode>
             return false;
         }
     };
-    // A client sends one request at a time, which can wait for long.
+
+    // A client sends one request at a time, so tell the user if this one is queued.
     let waits = tank.with(|run| {
         let waits = client.is_none() && !run.world().clients()[0].queue.is_empty();
         waits.then(|| run.event(sent).map(|event| sentence(event, Scene::of(run)).text)).flatten()

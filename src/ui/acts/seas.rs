@@ -1,15 +1,17 @@
-//! Four seas, from calm to nightmare: network, disks and scheduled faults, changed together while the run goes on.
+//! Four fault presets, which the page calls "seas". Each sets the network, the disks and recurring faults
+//! during a run.
 //!
-//! A sea is no state of its own. Choosing one applies ordinary actions, and it is in force while choosing it would change nothing.
+//! The chosen preset is not stored. Choosing one applies ordinary actions, and it counts as active while
+//! choosing it again would change nothing.
 
 use super::{Do, Does, Place, ROW, Text};
 use crate::i18n::say;
 use crate::raft::TimerRange;
 use crate::sim::{Action, Fault, Link, Options, World};
 
-/// How rough a run is.
+/// A combination of network quality, disk speed and recurring faults.
 pub struct Sea {
-    /// Its name in the catalogue.
+    /// The preset's name in the translation catalogue.
     pub name: &'static str,
     latency: TimerRange,
     loss_percent: u32,
@@ -23,7 +25,7 @@ const fn ms(min: u64, max: u64) -> TimerRange {
     TimerRange { min_us: min * 1000, max_us: max * 1000 }
 }
 
-/// The default network and disks, so a new run begins in it.
+/// The default network and disks, without faults.
 const CALM: Sea = Sea {
     name: "calm",
     latency: ms(10, 15),
@@ -33,7 +35,7 @@ const CALM: Sea = Sea {
     faults: &[],
 };
 
-/// Calm, swell, storm and nightmare.
+/// The presets, from mildest to harshest.
 pub const SEAS: [Sea; 4] = [
     CALM,
     Sea { name: "swell", latency: ms(5, 60), loss_percent: 3, faults: &[(Fault::Cut, 2500, 900)], ..CALM },
@@ -62,13 +64,13 @@ pub const SEAS: [Sea; 4] = [
 ];
 
 impl Sea {
-    /// The sea that a world is in, unless its settings are those of none.
+    /// Returns the preset that matches a world's settings, if any.
     #[must_use]
     pub fn of(world: &World) -> Option<&'static Sea> {
         SEAS.iter().find(|sea| sea.changes(world).is_empty())
     }
 
-    /// These options with the sea's network and disks.
+    /// Returns `others` with this preset's network and disks.
     #[must_use]
     pub fn options(&self, others: &Options) -> Options {
         let link = Link {
@@ -80,7 +82,7 @@ impl Sea {
         Options { link, fsync: self.fsync, ..others.clone() }
     }
 
-    /// The actions that schedule its faults.
+    /// Returns the actions that schedule this preset's faults.
     pub fn schedules(&self) -> impl Iterator<Item = Action> {
         self.faults.iter().map(|&(fault, every_ms, for_ms)| Action::Schedule {
             fault,
@@ -89,13 +91,15 @@ impl Sea {
         })
     }
 
-    /// The actions that bring a world into this sea. A schedule that belongs to no sea stays, unless this one has the same fault.
+    /// Returns the actions that switch a world to this preset. The user's own schedules stay, unless the
+    /// preset has the same fault.
     fn changes(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
         let options = self.options(world.options());
         if options != *world.options() {
             actions.push(Action::SetOptions { options: options.into() });
         }
+
         let running = world.schedules().running();
         for schedule in running {
             let of_a_sea = SEAS.iter().flat_map(Sea::schedules).any(|action| action == schedule.action());
@@ -103,12 +107,13 @@ impl Sea {
                 actions.push(Action::Schedule { fault: schedule.fault, every_us: 0, for_us: None });
             }
         }
+
         actions.extend(self.schedules().filter(|action| running.iter().all(|it| it.action() != *action)));
         actions
     }
 }
 
-/// The row that chooses the sea at `AT` in [`SEAS`].
+/// Defines the command that chooses the preset at index `AT` of [`SEAS`].
 const fn row<const AT: usize>(name: &'static str) -> Do {
     Do {
         name,
@@ -121,7 +126,6 @@ const fn row<const AT: usize>(name: &'static str) -> Do {
     }
 }
 
-/// The rows of this group.
 pub const ROWS: &[Do] =
     &[row::<0>("sea-calm"), row::<1>("sea-swell"), row::<2>("sea-storm"), row::<3>("sea-nightmare")];
 

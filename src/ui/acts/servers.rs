@@ -1,4 +1,4 @@
-//! Servers: what can be done to one, to its links, to its disk and to its clock.
+//! Commands for one server: crashes, timeouts, isolation, and faults of its disk and clock.
 
 use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
 use crate::collections;
@@ -21,22 +21,22 @@ const FAULT: Do = Do { on: Kind::Server, place: Place::Faults, class: "small", .
 const CLOCK: Do = Do { command: "clock", ..FAULT };
 const DISK: Do = Do { command: "disk", ..FAULT };
 
-/// The server that is acted on.
+/// Returns the target server's id.
 fn id(on: On) -> Option<ServerId> {
     if let On::Server(id) = on { Some(id) } else { None }
 }
 
-/// Its name, for the words on a button.
+/// Returns the target server's name, for labels.
 fn name(on: On) -> Arg {
     id(on).map_or_else(|| "".into(), Arg::from)
 }
 
-/// The action on the server that is acted on.
+/// Builds an action for the target server.
 fn one(on: On, action: impl FnOnce(ServerId) -> Action) -> Vec<Action> {
     id(on).map(action).into_iter().collect()
 }
 
-/// Whether something is so of the server that is acted on.
+/// Whether the target server satisfies a predicate.
 fn is(scene: &Scene, on: On, so: impl FnOnce(&Server) -> bool) -> bool {
     scene.world(|world| id(on).and_then(|id| world.server(id)).is_some_and(so))
 }
@@ -45,7 +45,7 @@ fn leads(server: &Server) -> bool {
     server.up && server.node.is_leader()
 }
 
-/// Another disk for the server, which differs from its own in what `change` says.
+/// Returns the action that applies `change` to the target server's disk settings.
 fn disk(world: &World, on: On, change: impl FnOnce(&mut bool, &mut Option<TimerRange>)) -> Vec<Action> {
     let Some((server, disk)) = id(on).and_then(|id| Some((id, &world.server(id)?.disk))) else {
         return Vec::new();
@@ -61,12 +61,12 @@ fn wipes_outside_the_model(scene: &Scene, on: On) -> bool {
     })
 }
 
-/// Whether the server that is acted on is cut off from all others.
+/// Whether the target server is cut off from all others.
 fn is_alone(world: &World, on: On) -> bool {
     sides(world.network().cuts(), world.servers().len() as u8).contains(&id(on).into_iter().collect())
 }
 
-/// The sides of the network, the largest first, without the server that is acted on.
+/// Returns the network's partitions, largest first, without the target server.
 fn sides_without(world: &World, on: On) -> Vec<ServerSet> {
     let sides = sides(world.network().cuts(), world.servers().len() as u8);
     let rest = sides.into_iter().map(|side| side.minus(id(on).into_iter().collect()));
@@ -104,7 +104,6 @@ fn fresh_value(world: &World) -> u64 {
     world.servers().iter().filter_map(highest).max().map_or(1, |value| u64::from(value) + 1)
 }
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
         name: "select",

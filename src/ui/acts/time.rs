@@ -1,14 +1,13 @@
-//! Time: let it go by, stop it, go back.
+//! Commands that control playback: play, pause, step, undo and speed.
 
 use super::{Do, Does, Place, ROW, Text, shortcut};
 use crate::i18n::say;
 use crate::timeline::{Landmark, Timeline};
 use crate::ui::pieces::page_state::Layout;
 
-/// By how much a key changes the speed.
+/// The factor by which a shortcut changes the speed.
 const FASTER: f64 = 1.3;
 
-/// The rows of this group.
 pub const ROWS: &[Do] = &[
     Do {
         name: "play",
@@ -53,7 +52,7 @@ pub const ROWS: &[Do] = &[
     shortcut("back", ",", || say!("act-back-key"), |scene, _| scene.tank.go_to(Landmark::Event, false)),
     Do {
         name: "previous-step",
-        // As the remote controls of presenters have it.
+        // Presentation remotes send PageUp and PageDown.
         key: "PageUp",
         label: Text::Is(|| say!("act-previous-step")),
         hint: Text::Is(|| say!("act-previous-step-hint")),

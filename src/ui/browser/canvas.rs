@@ -1,9 +1,9 @@
-//! What all canvases share.
+//! Helpers for drawing on a 2D canvas.
 
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement};
 
-/// A canvas outside of the page.
+/// Creates a canvas that is not attached to the document.
 pub fn create(width: f64, height: f64) -> Option<HtmlCanvasElement> {
     let canvas = gloo_utils::document().create_element("canvas").ok()?.dyn_into().ok()?;
     resize(&canvas, width, height);
@@ -56,6 +56,6 @@ pub fn fill_rect(context: &Context, colour: &str, x: f64, y: f64, width: f64, he
 
 pub fn text(context: &Context, colour: &str, text: &str, x: f64, y: f64) {
     context.set_fill_style_str(colour);
-    // A text that can't be painted leaves a hole, no more.
+    // Ignore a failure: only this text will be missing.
     let _ = context.fill_text(text, x, y);
 }

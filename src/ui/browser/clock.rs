@@ -1,4 +1,4 @@
-//! Real time.
+//! The wall clock, as opposed to a run's virtual time.
 
 /// Real milliseconds since the page was opened, with fractions; 0 where there is no clock.
 #[must_use]

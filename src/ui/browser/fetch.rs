@@ -1,14 +1,11 @@
-//! Files that lie beside the page, fetched when somebody wants them.
+//! Fetches the site's static files on demand.
 
 use crate::i18n::say;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The text of a file beside the page.
-///
-/// # Errors
-/// A sentence, when it can't be fetched.
+/// Fetches a text file, by its path relative to the page. An error is a message for the user.
 pub async fn text(path: &str) -> Result<String, String> {
     fetched(path).await.map_err(|why| {
         report_missing();
@@ -25,7 +22,7 @@ pub fn report_missing() {
     }
 }
 
-/// The address of a file whose path may have any letters.
+/// Escapes the characters of a file path that have a meaning in a URL. The browser encodes the rest.
 #[must_use]
 pub fn path(path: &str) -> String {
     path.replace('%', "%25").replace('#', "%23").replace('?', "%3F")

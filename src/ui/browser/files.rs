@@ -1,4 +1,4 @@
-//! Files: those that somebody gives to the page, and those that the page hands out.
+//! Reads files that the user drops or picks, and offers files for download.
 
 use crate::i18n::{Said, say};
 use crate::import;
@@ -7,16 +7,15 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, DataTransfer, File, FileList, HtmlAnchorElement, HtmlElement, Url};
 
-/// The ends of the names of files that the page reads: runs, and histories of clients' operations.
+/// The `accept` attribute of file inputs: the types of runs, logs and client histories.
 pub const KINDS: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,.zip,application/json";
 
-/// The files of a browser's list.
 #[must_use]
 pub fn list(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|n| files.item(n)).collect()
 }
 
-/// The files of an input that has changed. It is emptied, so that the same file can be chosen again.
+/// Returns the files chosen in an input, and clears it so that the same file can be chosen again.
 pub fn take_chosen(event: &web_sys::Event) -> Vec<File> {
     let input: web_sys::HtmlInputElement = yew::TargetCast::target_unchecked_into(event);
     let files = input.files().iter().flat_map(list).collect();
@@ -24,7 +23,7 @@ pub fn take_chosen(event: &web_sys::Event) -> Vec<File> {
     files
 }
 
-/// A file from a chosen folder, named by its path.
+/// Renames a file from a chosen folder to its relative path.
 #[must_use]
 pub fn with_path(file: File) -> File {
     let path = get(&file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
@@ -41,35 +40,39 @@ pub fn call(object: &JsValue, name: &str, first: &JsValue, second: &JsValue) -> 
     get(object, name).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
 
-/// The result of a method that takes callbacks for success and failure.
+/// Calls a JavaScript method that takes success and failure callbacks, and awaits its result.
 async fn ask(object: &JsValue, name: &str) -> Option<JsValue> {
     JsFuture::from(Promise::new(&mut |done, fail| drop(call(object, name, &done, &fail)))).await.ok()
 }
 
-/// The files that were dropped, with those in dropped folders. It has to be called during the event.
+/// Returns the dropped files, including those inside dropped folders. Must be called during the drop event.
 pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
     let (none, plain) = (JsValue::UNDEFINED, data.files().as_ref().map(list).unwrap_or_default());
     let items = Array::from(&get(data, "items")).to_vec();
     let mut entries: Vec<JsValue> =
         items.iter().filter_map(|item| call(item, "webkitGetAsEntry", &none, &none)).collect();
+
     async move {
         if !entries.iter().any(|entry| get(entry, "isDirectory").is_truthy()) {
             return plain;
         }
+
         let mut files = Vec::new();
         while let Some(entry) = entries.pop() {
             let path = get(&entry, "fullPath").as_string().unwrap_or_default();
             if path.contains("/.") {
                 continue;
             }
+
             let Some(reader) = call(&entry, "createReader", &none, &none) else {
-                // Named by its path, since the logs of servers are often called alike.
+                // Name the file by its path, since different servers' logs often have the same name.
                 let file = if path.is_empty() { None } else { ask(&entry, "file").await };
                 files.extend(
                     file.and_then(|file| File::new_with_blob_sequence(&Array::of1(&file), &path[1..]).ok()),
                 );
                 continue;
             };
+
             while let Some(batch) = ask(&reader, "readEntries")
                 .await
                 .map(|batch| Array::from(&batch))
@@ -91,19 +94,17 @@ pub async fn bytes(file: &Blob) -> Result<Vec<u8>, Said> {
     Ok(Uint8Array::new(&bytes).to_vec())
 }
 
-/// The text of a file of at most that many bytes, in any of the forms that [`import::text`] reads.
-///
-/// # Errors
-/// A sentence that says why it is none.
+/// Reads a file of at most `bytes_max` bytes as text, in any form that [`import::text`] supports. An error is
+/// a message for the user.
 pub async fn text(file: &File, bytes_max: usize) -> Result<String, Said> {
-    // UTF-16 takes twice as many.
+    // UTF-16 can take twice as many bytes as the decoded text.
     if file.size() > 2.0 * bytes_max as f64 {
         return Err(say!("file-too-long", most = bytes_max.to_string()));
     }
     import::text(&bytes(file).await?, bytes_max)
 }
 
-/// Lets the person choose files, by the field of that name.
+/// Opens the file dialog of the input with this id.
 pub fn pick(id: &str) {
     let field = gloo_utils::document().get_element_by_id(id);
     if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
@@ -111,21 +112,18 @@ pub fn pick(id: &str) {
     }
 }
 
-/// Texts, one after the other, as something that can be saved.
+/// Concatenates `parts` into a blob of the media type `kind`.
 ///
 /// # Errors
 /// When the browser has no room for it.
 pub fn blob(parts: &Array, kind: &str) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
-    // Blobs may stand among the texts.
+    // Despite its name, this constructor also accepts blobs as parts.
     Blob::new_with_str_sequence_and_options(parts, &options)
 }
 
-/// Hands it to the person as a file of that name.
-///
-/// # Errors
-/// When the browser does not take it.
+/// Downloads a blob as a file called `name`.
 pub fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
     let address = Url::create_object_url_with_blob(blob)?;
     let link: HtmlAnchorElement = gloo_utils::document().create_element("a")?.dyn_into()?;
@@ -135,20 +133,17 @@ pub fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Hands a text (JSON) to the person as a file of that name.
-///
-/// # Errors
-/// When the browser does not take it.
+/// Downloads JSON text as a file called `name`.
 pub fn offer(text: &str, name: &str) -> Result<(), JsValue> {
     offer_as(&text.into(), "application/json", name)
 }
 
-/// The same for a text or bytes of any media type.
+/// Downloads text or bytes of the media type `kind` as a file called `name`.
 pub fn offer_as(content: &JsValue, kind: &str, name: &str) -> Result<(), JsValue> {
     save(&blob(&Array::of1(content), kind)?, name)
 }
 
-/// An address of an SVG, which the caller has to revoke.
+/// Returns an object URL for an SVG. The caller must revoke it.
 pub fn svg_url(svg: &str) -> Result<String, JsValue> {
     Url::create_object_url_with_blob(&blob(&Array::of1(&svg.into()), "image/svg+xml")?)
 }

@@ -1,4 +1,4 @@
-//! The page's one loop of animation frames.
+//! A `requestAnimationFrame` loop that sleeps while nothing moves.
 
 use gloo_utils::window;
 use std::cell::Cell;
@@ -6,23 +6,22 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// What the browser calls back.
 type OnFrame = Closure<dyn Fn(f64)>;
 
 struct Inner {
-    /// The frame that was asked for, if one was.
+    /// The id of the pending frame request.
     asked: Cell<Option<i32>>,
-    /// When the last frame was, in real milliseconds; nothing when there was a pause before.
+    /// The time of the previous frame, in real milliseconds. `None` after the loop has slept.
     last_ms: Cell<Option<f64>>,
     closure: OnFrame,
 }
 
-/// Calls back once a frame, as long as that is wanted. It ends when it is dropped.
+/// Calls a function once per animation frame, until it asks to sleep or the loop is dropped.
 pub struct FrameLoop(Rc<Inner>);
 
 impl FrameLoop {
-    /// A loop that stands still until it is woken. `frame` gets the real milliseconds since the frame
-    /// before, and says whether another one should follow.
+    /// Creates a sleeping loop. `frame` gets the real milliseconds since the previous frame, and returns
+    /// whether it wants another.
     pub fn new(frame: impl Fn(f64) -> bool + 'static) -> FrameLoop {
         FrameLoop(Rc::new_cyclic(|weak: &Weak<Inner>| {
             let weak = weak.clone();
@@ -41,7 +40,7 @@ impl FrameLoop {
         }))
     }
 
-    /// Asks for a frame, if none was asked for.
+    /// Requests a frame, unless one is pending.
     pub fn wake(&self) {
         self.0.ask();
     }
@@ -58,7 +57,7 @@ impl Inner {
 impl Drop for FrameLoop {
     fn drop(&mut self) {
         if let Some(asked) = self.0.asked.get() {
-            // A frame that can't be cancelled finds nobody to call.
+            // Nothing can be done about a failure here.
             let _ = window().cancel_animation_frame(asked);
         }
     }

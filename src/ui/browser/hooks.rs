@@ -1,4 +1,4 @@
-//! Helpers for components that need no run.
+//! General Yew hooks and macros that do not depend on the application's state.
 
 use super::{dom, files};
 use std::rc::Rc;
@@ -6,7 +6,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{Element, Node, Url};
 use yew::prelude::*;
 
-/// Gives a closure its own handles: `clone!([tank, done = props.done.clone()], move || …)`.
+/// Clones variables for a `move` closure: `clone!([page, done = props.done.clone()], move || …)`.
 macro_rules! clone {
     (@value $name:ident) => { $name.clone() };
     (@value $name:ident $value:expr) => { $value };
@@ -49,7 +49,7 @@ pub fn use_styles() -> NodeRef {
     root
 }
 
-/// An SVG as the address of an image, so that nothing in it becomes a part of the page.
+/// Returns an object URL that shows an SVG as an image, so that its markup never enters the document.
 #[hook]
 pub fn use_svg_url(svg: Option<String>) -> Option<String> {
     let url = use_memo(svg, |svg| files::svg_url(svg.as_ref()?).ok());

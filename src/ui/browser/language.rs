@@ -1,25 +1,26 @@
-//! The page's language. `static/boot.js` chooses it before the page starts: by the address, by what the person chose before,
-//! by the browser's languages.
+//! The language of the user interface. `static/boot.js` chooses it before startup, from the URL, the stored
+//! preference or the browser's languages.
 //!
-//! The module has no messages in it. Each language is one file, fetched when it is chosen.
+//! The WebAssembly module contains no messages. Each language is one catalogue file, fetched when it is
+//! chosen.
 
 use super::{dom, fetch, files};
 use crate::i18n::{self, say};
 use std::cell::Cell;
 
-/// A language that the page speaks.
+/// A language that the page is translated into.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Language {
-    /// As it stands in `<html lang>`, in addresses, and as the name of its folder in `static/words`.
+    /// The code in `<html lang>` and in URLs. It also names the language's folder in `static/words`.
     pub code: &'static str,
-    /// What its button says.
+    /// The label of the button that switches to this language.
     pub name: &'static str,
 }
 
 /// All languages. `static/boot.js` has the same codes.
 pub const LANGUAGES: [Language; 2] = [ENGLISH, Language { code: "zh", name: "中文" }];
 
-/// The language of programs, and the one that the judge has built in.
+/// The language of machine-readable output, and the one built into the judge.
 pub const ENGLISH: Language = Language { code: "en", name: "EN" };
 
 thread_local! {
@@ -27,25 +28,23 @@ thread_local! {
 }
 
 impl Language {
-    /// The language of this code.
     #[must_use]
     pub fn named(code: &str) -> Option<&'static Language> {
         LANGUAGES.iter().find(|language| language.code == code)
     }
 
-    /// The language that the page speaks.
     #[must_use]
     pub fn spoken() -> &'static Language {
         SPOKEN.get()
     }
 
-    /// The name of the `<meta>` element with the address of its messages.
+    /// The name of the `<meta>` element that holds the URL of this language's catalogue.
     #[must_use]
     pub fn meta_name(&self) -> String {
         format!("words-{}", self.code)
     }
 
-    /// The language after this one, around.
+    /// Returns the next language, wrapping around.
     #[must_use]
     pub fn next(&self) -> &'static Language {
         let at = LANGUAGES.iter().position(|language| language == self).unwrap_or_default();
@@ -53,17 +52,14 @@ impl Language {
     }
 }
 
-/// Takes over the language that `static/boot.js` has chosen and `loader.js` has fetched.
+/// Activates the language that `static/boot.js` has chosen and `loader.js` has fetched.
 pub fn begin() {
     let code = gloo_utils::document_element().get_attribute("lang").unwrap_or_default();
     let catalogue = files::get(&js_sys::global(), "wavetankWords").as_string().unwrap_or_default();
     apply(Language::named(&code).unwrap_or(&ENGLISH), &catalogue);
 }
 
-/// Speaks a language from now on, if its words arrive.
-///
-/// # Errors
-/// A sentence, in the language that is spoken still.
+/// Fetches a language's catalogue and switches to it. On an error, the language stays as it is.
 pub async fn speak(language: &'static Language) -> Result<(), String> {
     let catalogue = fetch::text(&dom::read_meta(&language.meta_name()).unwrap_or_default()).await;
     apply(language, &catalogue.map_err(|why| say!("page-no-language", language = language.name, why))?);
@@ -80,7 +76,7 @@ fn apply(language: &'static Language, catalogue: &str) {
     }
 }
 
-/// The current messages, for a program that has English built in.
+/// Returns the current catalogue for a program with English built in, so the result is empty for English.
 #[must_use]
 pub fn copy_translation() -> String {
     if *Language::spoken() == ENGLISH { String::new() } else { i18n::spoken() }

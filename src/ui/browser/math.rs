@@ -1,5 +1,7 @@
-//! What the browser computes better than code that would have to be loaded: in it these are its own
-//! functions, elsewhere Rust's.
+//! Floating-point functions that call JavaScript's `Math` in the browser, and `std` in native tests.
+//!
+//! WebAssembly has no instructions for them, so `std` would add software versions to the page, with tables
+//! that do not compress.
 
 macro_rules! functions {
     ($($(#[$doc:meta])* $name:ident($x:ident $(, $y:ident)?) = $native:ident, $browser:ident;)*) => {$(
@@ -31,7 +33,7 @@ functions! {
     log10(x) = log10, log10;
 }
 
-/// The number with which a text begins, such as `1.5px`. Only in a browser.
+/// Parses the number at the start of a text such as `1.5px`. Works only in a browser.
 #[must_use]
 pub fn parse(text: &str) -> Option<f64> {
     Some(js_sys::parse_float(text)).filter(|number| !number.is_nan())

@@ -1,4 +1,4 @@
-//! The page's lowest floor: what the browser can do. No run, and no component.
+//! Wrappers of browser APIs. This is the page's lowest layer, and knows nothing of the application's state.
 
 pub mod canvas;
 pub mod clock;

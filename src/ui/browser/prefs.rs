@@ -1,4 +1,4 @@
-//! What the person prefers: theme, single-key shortcuts, motion. Kept in the browser, outside of runs.
+//! The user's preferences, such as the theme and reduced motion, from local storage and media queries.
 
 use super::dom;
 use super::events::listen;
@@ -9,27 +9,24 @@ use wasm_bindgen::JsValue;
 use web_sys::MediaQueryList;
 use yew::prelude::*;
 
-/// The theme that the page shows, by the name in its root; a canvas has to know when it changes.
+/// Returns the name of the applied theme. A canvas must repaint when it changes.
 #[must_use]
 pub fn theme_in_force() -> Option<String> {
     dom::root()?.get_attribute("data-theme")
 }
 
-/// Which colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the operating system's setting.
     System,
-    /// Dark.
     Dark,
-    /// Light.
     Light,
-    /// As much contrast as there is.
+    /// High contrast.
     Contrast,
 }
 
 impl Theme {
-    /// The name in the page and in storage.
+    /// The theme's name in `data-theme` and in the storage.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -40,7 +37,7 @@ impl Theme {
         }
     }
 
-    /// The theme after this one, around.
+    /// Returns the next theme, wrapping around.
     #[must_use]
     pub fn next(self) -> Theme {
         match self {
@@ -51,7 +48,7 @@ impl Theme {
         }
     }
 
-    /// The theme of that name, or else the system's.
+    /// Returns the theme with this name, or `System` for an unknown name.
     #[must_use]
     pub fn named(name: Option<&str>) -> Theme {
         match name {
@@ -62,7 +59,7 @@ impl Theme {
         }
     }
 
-    /// Puts the theme in force.
+    /// Applies the theme to the document.
     pub fn apply(self) {
         let more = self == Theme::System && matches("(prefers-contrast: more)");
         let shown = if more { Theme::Contrast } else { self };
@@ -91,13 +88,13 @@ pub fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// A preference that was stored, where the browser stores any.
+/// Reads a preference. `None` if it is unset or the browser forbids storage.
 #[must_use]
 pub fn read(name: &str) -> Option<String> {
     BrowserStorage(storage()).get(name)
 }
 
-/// Stores a preference, where the browser stores any.
+/// Stores a preference, unless the browser forbids storage.
 pub fn write(name: &str, value: &str) {
     BrowserStorage(storage()).set(name, value);
 }

@@ -1,13 +1,14 @@
-//! What is to be seen.
+//! Scrolls elements into view.
 
 use super::hooks::use_element;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-/// Scrolls as little as it takes to have all of an element in sight.
+/// Scrolls as little as needed to make the whole element visible.
 pub fn into_sight(element: &Element) {
     let window = gloo_utils::window();
-    // The browser would also scroll the page around a frame, whose reader may be elsewhere.
+    // In an unfocused iframe, `scrollIntoView` would also scroll the host page away from what its user is
+    // reading.
     if window.parent() != Ok(Some(window)) && gloo_utils::document().has_focus() != Ok(true) {
         for parent in std::iter::successors(element.parent_element(), |it| it.parent_element()) {
             let [inner, outer] = [element, &parent].map(Element::get_bounding_client_rect);
@@ -16,19 +17,18 @@ pub fn into_sight(element: &Element) {
         }
         return;
     }
+
     let options = ScrollIntoViewOptions::new();
     options.set_block(ScrollLogicalPosition::Nearest);
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// The contents of a [`Revealed`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RevealedProps {
-    /// What has to be seen.
     pub children: Html,
 }
 
-/// Scrolls its contents into sight once, when they appear.
+/// Scrolls its children into view once, when they appear.
 #[component]
 pub fn Revealed(props: &RevealedProps) -> Html {
     let place = use_element((), |place| into_sight(&place));

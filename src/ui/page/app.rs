@@ -1,4 +1,4 @@
-//! The whole page.
+//! The root component, which renders the open screen and dialog.
 
 use super::drop::use_drop;
 use super::palette::Palette;
@@ -37,15 +37,14 @@ use crate::ui::tank::{Tank, Tone};
 use crate::ui::words::clip;
 use yew::prelude::*;
 
-/// What the page is mounted with.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AppProps {
     pub page: Page,
-    /// What the address asks for; nothing where a run goes on.
+    /// The URL's parameters. `None` if a saved run was resumed.
     pub wanted: Option<Wanted>,
 }
 
-/// Does what the address asks for, once.
+/// Opens the example and runs the commands that the URL names, once at startup.
 #[hook]
 fn use_asked(props: &AppProps, page: &Page) {
     let (props, page) = (props.clone(), page.clone());
@@ -70,7 +69,7 @@ fn use_asked(props: &AppProps, page: &Page) {
     });
 }
 
-/// Another language is a new page around the same run; the focus stays on the button that switched it.
+/// Returns the language code. A change of language remounts the page, so this refocuses the language button.
 #[hook]
 fn use_language(page: &Page) -> &'static str {
     let code = page.language.code;
@@ -101,7 +100,7 @@ fn dialog(open: Open) -> Html {
 fn draw_screen(page: &Page) -> Html {
     let is_whole = page.layout == Layout::Workbench;
     match &page.screen {
-        // The lesson in the first address is on its way.
+        // The lesson of the initial URL is still loading.
         Screen::Explore
             if page.navigations == 1 && page.loading.is_some() && page.addressed_screen().is_lesson() =>
         {
@@ -127,12 +126,13 @@ fn draw_dialog(page: &Page) -> Html {
     }
 }
 
-/// The whole page.
+/// The root component.
 #[component]
 pub fn App(props: &AppProps) -> Html {
     use_signal(props.page.changed());
     let page = props.page.latest();
     let tank = page.tank();
+
     use_effect_with(tank.clone(), Tank::install);
     use_keys(&page);
     use_asked(props, &page);
@@ -140,6 +140,7 @@ pub fn App(props: &AppProps) -> Html {
     let language = use_language(&page);
     let dropping = use_drop(&page);
     use_paste(&page);
+
     let is_whole = page.layout == Layout::Workbench;
     html! {
         <ContextProvider<Tank> key={format!("{language}{}", page.layout.class().unwrap_or_default())} context={tank}>

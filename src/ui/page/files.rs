@@ -81,6 +81,7 @@ pub fn open_files(page: &Page, files: Vec<File>) {
                 kind
             });
         }
+
         match route(&page.latest().screen, &kinds) {
             FileRoute::Editor => write::open_files(&page, files),
             FileRoute::Grading => teach::open_class(&page, files).await,
@@ -99,6 +100,7 @@ async fn open_by_kind(page: &Page, files: Vec<File>, kinds: Vec<FileKind>) {
     let mut logs = Vec::new();
     let mut history = None;
     let mut documents = Vec::new();
+
     for (file, kind) in files.into_iter().zip(kinds) {
         match kind {
             FileKind::Lesson => learn::take_file(page, file),
@@ -113,6 +115,7 @@ async fn open_by_kind(page: &Page, files: Vec<File>, kinds: Vec<FileKind>) {
             },
         }
     }
+
     let messages = add_runs(page, documents, may_show_run).await;
     if !logs.is_empty() {
         screens::import::open(page, Job::Open(None), logs);
@@ -127,7 +130,8 @@ async fn open_by_kind(page: &Page, files: Vec<File>, kinds: Vec<FileKind>) {
     messages.into_iter().for_each(|(tone, text)| page.tank().notify(tone, text));
 }
 
-/// Lists runs, each given with its file's name. A single one may open in Explore. Returns what to tell the user.
+/// Saves runs, each given with its file's name. A single one may open in Explore. Returns the notices to
+/// show.
 async fn add_runs(
     page: &Page,
     runs: Vec<(String, Result<Document, String>)>,
@@ -147,6 +151,7 @@ async fn add_runs(
             Err(why) => messages.push((Tone::Trouble, say!("run-file-not-added", file, why).into())),
         }
     }
+
     if count > 0 {
         let text = if shows { say!("run-file-shown") } else { say!("run-files-added", count) };
         messages.insert(0, (Tone::Note, text.into()));

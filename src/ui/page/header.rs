@@ -1,4 +1,4 @@
-//! The top of the page: its places and the way into the course. With the tools open, a bar below has the status and the dialogs.
+//! The page's header: the navigation and the course button, and a toolbar while the tools are open.
 
 use crate::i18n::say;
 use crate::ui::acts::{self, FILES_ID, Place};
@@ -22,10 +22,10 @@ use crate::ui::setup::screen::Screen;
 use crate::ui::tank::Tank;
 use yew::prelude::*;
 
-/// The name of the menu, by which the browser opens it.
+/// The element id of the file menu.
 const FILE_MENU: &str = "file-menu";
 
-/// What concerns files, behind one button.
+/// Renders the file menu and its button.
 fn file_menu() -> Html {
     html! {
         <>
@@ -35,13 +35,13 @@ fn file_menu() -> Html {
     }
 }
 
-/// What one can skip to, as the catalogue calls it, and what gets the focus: for keys, both are far from the top.
+/// The skip links for keyboard users: each one's name in the catalogue, and the selector of its target.
 const SKIPS: [(&str, &str); 2] = [
     ("explanations", ":is(.lesson-body, .rail > .details, .rail .tab-panel, [data-do=why])"),
     ("controls", "[data-do=play]"),
 ];
 
-/// The places of the page, the buttons beside them, and the way into the course.
+/// The links to the main screens, the header's commands, and the course button.
 #[component]
 fn Navigation() -> Html {
     let page = use_page();
@@ -50,12 +50,14 @@ fn Navigation() -> Html {
     let begun = learn::store::has_begun(&page, page.student);
     let has_guests = *use_view(Tank::has_guests);
     let explores = page.screen.shows_explore();
+
     let place = |name: &'static str, label: Html, current: bool, open: fn(&Page)| {
         let page = page.clone();
         let onclick = move |_: MouseEvent| open(&page);
         html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</button> }
     };
     let write = |class, is_short| around("span", class, say!("page-write", is_short).into_html());
+
     html! {
         <>
             <nav aria-label={say!("page-places-main").to_string()}>
@@ -74,7 +76,6 @@ fn Navigation() -> Html {
     }
 }
 
-/// The bar of the tools.
 fn toolbar() -> Html {
     html! {
         <div class="toolbar">
@@ -85,7 +86,6 @@ fn toolbar() -> Html {
     }
 }
 
-/// The top of the page.
 #[component]
 pub fn Header() -> Html {
     let page = use_page();

@@ -14,10 +14,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 
-/// Puts `window.wavetank` there, for the run of whichever screen is open.
-///
-/// # Errors
-/// When the window takes no property.
+/// Defines `window.wavetank`, which acts on the run of the open screen.
 pub fn install(page: &Page) -> Result<(), JsValue> {
     let api = Object::new();
     for name in METHODS {
@@ -50,14 +47,14 @@ const METHODS: [&str; 15] = [
 
 fn call_method(page: &Page, name: &str, argument: &JsValue, options: &JsValue) -> Answer {
     let tank = &page.tank();
-    // The page seeks for a part of each frame; a program never sees a moment in between.
+    // Finish any pending seek, so that scripts never see an intermediate moment.
     tank.find_now();
     match name {
         "state" => tank.with(|run| plain(&State::of(run))),
         "act" => act(tank, argument),
         "runFor" => run_for(tank, argument),
         "play" => {
-            // A script does not need to see the run.
+            // Let a script play the run even while it is off screen.
             tank.set_hidden(false);
             tank.play();
             Ok(JsValue::UNDEFINED)
@@ -83,7 +80,7 @@ fn call_method(page: &Page, name: &str, argument: &JsValue, options: &JsValue) -
     }
 }
 
-/// The error of what did nothing.
+/// Builds the JavaScript error for a refused action or command.
 fn refused(why: impl Into<Arg>) -> JsValue {
     error("REFUSED", &say!("page-refused", why = why.into()).to_string())
 }
@@ -99,7 +96,7 @@ fn perform(scene: &Scene, what: &JsValue) -> Answer {
     acts::perform_named(scene, &text).map(|()| JsValue::UNDEFINED).map_err(refused)
 }
 
-/// An act, for programs.
+/// A command, as returned by `window.wavetank.acts()`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Listed {
@@ -107,7 +104,7 @@ struct Listed {
     on: &'static str,
     key: &'static str,
     command: &'static str,
-    /// Why it would do nothing now; of acts on a server or message, on the one that is selected.
+    /// Why the command is unavailable now. Commands that need a target are checked against the selection.
     why_not: Option<String>,
 }
 
@@ -142,7 +139,7 @@ fn load(tank: &Tank, recording: &JsValue) -> Answer {
     Ok(JsValue::UNDEFINED)
 }
 
-/// Five servers with RaftScope's timings, without the page: simulated seconds per second.
+/// Measures simulated seconds per second, for five servers with RaftScope's timings and no rendering.
 fn bench(seconds: &JsValue, options: &JsValue) -> Answer {
     let seconds = number(seconds, "seconds", 1.0, 100_000.0)?;
     let asked = |name: &str| Reflect::get(options, &name.into()).is_ok_and(|value| value.is_truthy());
@@ -150,6 +147,7 @@ fn bench(seconds: &JsValue, options: &JsValue) -> Answer {
     let workload_every_us = if requests { 100_000 } else { 0 };
     let setup = Setup { options: Options { workload_every_us, ..Options::raftscope() }, ..Setup::new(5, 1) };
     let until_us = (seconds * 1e6) as u64;
+
     let clock = web_sys::window().and_then(|window| window.performance()).ok_or(JsValue::UNDEFINED)?;
     let from_ms = clock.now();
     if trace {

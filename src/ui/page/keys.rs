@@ -1,4 +1,4 @@
-//! The keyboard: every control has a key, `?` lists them, and single keys can be switched off.
+//! Keyboard shortcuts, and the dialog that lists them and can turn single-key shortcuts off.
 
 use crate::i18n::say;
 use crate::raft::ServerId;
@@ -21,13 +21,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-/// Keys that belong to what has the focus: the list of keys shows them too.
+/// Keys that the focused widget handles itself. They also appear in the list of shortcuts.
 const FOCUSED: [(&str, &str); 3] = [("← →", "row"), ("←  →", "moves"), ("+  −", "zooms")];
 
-/// Whether a key belongs to what has the focus. One that `finds` belongs to nothing but a dialog.
+/// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
+/// shortcut.
 fn is_taken(event: &KeyboardEvent, finds: bool, has_tabbed: bool) -> bool {
     let typing = dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]");
-    // Enter and Space press a button. On the stage Enter does, and Space plays, as it does everywhere.
+    // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
     let pressed = match event.key().as_str() {
         "Enter" => "button, a, summary, [role=button], [role=tab]",
         " " if has_tabbed => "button, a, summary, [role=tab]",
@@ -36,14 +37,14 @@ fn is_taken(event: &KeyboardEvent, finds: bool, has_tabbed: bool) -> bool {
     is_covered() || !finds && (typing.is_some() || dom::closest(event, pressed).is_some())
 }
 
-/// What the list of keys calls a key.
+/// Returns a key's name, as spelled in the list of shortcuts.
 fn name_of(event: &KeyboardEvent, turns: bool) -> String {
     let key = event.key();
     match key.as_str() {
         " " => "Space".to_owned(),
         "Escape" => "Esc".to_owned(),
         "z" | "k" if event.ctrl_key() || event.meta_key() => format!("Ctrl {}", key.to_ascii_uppercase()),
-        // Where nothing is scrolled, they turn the page.
+        // In a presentation nothing scrolls, so the arrows change the step.
         "ArrowLeft" if turns => "PageUp".to_owned(),
         "ArrowRight" if turns => "PageDown".to_owned(),
         _ if key.chars().count() == 1 => key.to_ascii_uppercase(),
@@ -51,21 +52,23 @@ fn name_of(event: &KeyboardEvent, turns: bool) -> String {
     }
 }
 
-/// Whether a dialog or a menu is open. It has all keys, wherever the focus is, and the browser closes it by Escape.
+/// Whether a dialog or menu is open. It then gets all keys, wherever the focus is.
 fn is_covered() -> bool {
     dom::query("dialog[open], .menu:popover-open").is_some()
 }
 
-/// Before the first step and after the last one, the page around this one goes on: its slides turn. Whether it was told so.
+/// Asks the embedding page to change its slide, when paging past the first or last step. Returns whether the
+/// request was sent.
 fn go_on_outside(page: &Page, name: &str) -> bool {
     let (is_first, is_last) = match page.tank().playback() {
-        // A lesson has turned its step by now, if it had one.
+        // A lesson gets here only if it has no further step in this direction.
         _ if page.screen.is_lesson() => (true, true),
         Some(view) => (view.done == 0, view.done == view.marks.len()),
-        // A free run has no last step, so it hands back the keys that slides send it.
+        // A run without steps returns the keys that the slides forwarded to it.
         None if gloo_utils::document().has_focus() == Ok(false) => (true, true),
         None => return false,
     };
+
     let way = match name {
         "PageDown" if is_last => "wavetank-next",
         "PageUp" if is_first => "wavetank-previous",
@@ -83,13 +86,14 @@ fn type_into_field(key: &str) -> Option<()> {
     field.focus().ok()
 }
 
-/// Whether the key did something.
+/// Handles a key press. Returns whether it was used.
 fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     let name = name_of(event, page.layout != Layout::Workbench);
     let tank = &page.tank();
     let finds = name == "Ctrl K";
     let chord = finds || name == "Ctrl Z" && !event.shift_key();
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
+
     if matches!(page.screen, Screen::Write(_))
         || matches!(page.screen, Screen::Measure(_)) && !finds
         || modified && !chord
@@ -98,16 +102,18 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     {
         return false;
     }
+
     if !chord && !page.tools && type_into_field(&event.key()).is_some() {
         return true;
     }
     if !finds && !page.takes_shortcut(&name) {
         return false;
     }
-    // These are no letters that somebody may type by mistake.
+    // Chords and Escape are not typed by accident, so they work even with shortcuts off.
     if !page.shortcuts && !chord && name != "Esc" {
         return false;
     }
+
     let turns_lesson =
         page.layout != Layout::Workbench && name.starts_with("Page") && page.screen.is_lesson();
     if turns_lesson && learn::steps::turn(page, name == "PageDown") {
@@ -116,12 +122,14 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     if page.layout == Layout::Embed && go_on_outside(page, &name) || turns_lesson {
         return true;
     }
+
     let scene = Scene { tank, page };
     if let Some(number) = name.parse().ok().and_then(ServerId::new) {
         return choose(&scene, number);
     }
+
     let same: Vec<&acts::Do> = acts::all().filter(|act| act.key == name).collect();
-    // One act takes the other's place: crash and restart; what needs a selection, and what does without.
+    // Commands can share a key, as crash and restart do. Use the first that is visible for the selection.
     let fits = same.iter().find_map(|act| {
         let on = act.on_selected(tank).ok()?;
         act.look(&scene, on).map(|_| (act, on))
@@ -134,7 +142,7 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     true
 }
 
-/// Chooses a server: to look at it, or for the other side of a partition.
+/// Selects a server, or moves it across the partition being built. Returns whether the server exists.
 fn choose(scene: &Scene, id: ServerId) -> bool {
     if scene.tank.with(|run| run.world().server(id).is_none()) {
         return false;
@@ -147,7 +155,7 @@ fn choose(scene: &Scene, id: ServerId) -> bool {
     true
 }
 
-/// All keys and what they do, each once.
+/// Lists each shortcut once, with its description.
 fn listed(scene: &Scene) -> Vec<(&'static str, String)> {
     let mut rows: Vec<(&'static str, String)> = Vec::new();
     for act in acts::all().filter(|act| !act.key.is_empty()) {
@@ -180,7 +188,7 @@ pub fn use_keys(page: &Page) {
     });
 }
 
-/// The list of keys.
+/// The help dialog, with the list of shortcuts.
 #[component]
 pub fn KeysDialog() -> Html {
     let (tank, page) = (use_tank(), use_page());

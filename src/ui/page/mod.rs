@@ -1,4 +1,5 @@
-//! The whole page: routing, header, keys, files that are dropped, `window.wavetank`, and how it all starts.
+//! The page's top layer: startup, the root component, routing, the header, the keyboard, dropped files and
+//! `window.wavetank`.
 
 pub mod app;
 pub mod drop;

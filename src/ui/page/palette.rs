@@ -1,4 +1,5 @@
-//! One input that finds everything: questions, acts, lessons, examples, panels, explanations.
+//! The command palette (Ctrl K), which searches questions, commands, lessons, examples, panels and glossary
+//! terms.
 
 mod corpus;
 mod ranking;
@@ -27,7 +28,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Goes where a find leads.
+/// Closes the palette, and opens the chosen result.
 fn follow(tank: &Tank, page: &Page, goal: Goal) {
     page.dispatch(Change::Close(Open::Palette));
     match goal {
@@ -55,22 +56,23 @@ fn follow(tank: &Tank, page: &Page, goal: Goal) {
     }
 }
 
-/// The dialog with the input.
+/// The palette's dialog.
 #[component]
 pub fn Palette() -> Html {
     let page = use_page();
     page_dialog(&page, Open::Palette, say!("palette"), html! { <Finder /> })
 }
 
-/// The input and what it finds: a combobox with a list, as the ARIA practices describe it.
+/// The search input and its results, following the ARIA combobox pattern.
 #[component]
 fn Finder() -> Html {
     let (tank, page) = (use_tank(), use_page());
-    // What is asked about may be over before the question is typed.
+    // Pause, or the situation in question may be over before the user has typed it.
     use_still(&tank);
     let typed = use_state(String::new);
     let chosen = use_state(|| 0_usize);
     let list = use_node_ref();
+
     let store = use_store(page.store::<SearchCorpus>());
     let owner = page.clone();
     use_effect_with((), move |()| spawn_local(fetch_corpus(owner)));
@@ -78,6 +80,7 @@ fn Finder() -> Html {
     let found = use_memo(((*typed).clone(), corpus.is_loading), |(typed, _)| {
         finds(&Scene { tank: &tank, page: &page }, &corpus, typed)
     });
+
     use_effect_with((list.clone(), *chosen), |(list, chosen)| {
         list.cast::<Element>()
             .and_then(|list| list.children().item(*chosen as u32))
@@ -86,6 +89,7 @@ fn Finder() -> Html {
     });
     let status =
         if corpus.is_loading { say!("palette-loading") } else { say!("palette-count", count = found.len()) };
+
     let oninput = clone!([typed, chosen], move |event: InputEvent| {
         typed.set(value_of(&event));
         chosen.set(0);
@@ -105,6 +109,7 @@ fn Finder() -> Html {
             event.prevent_default();
         }
     };
+
     html! {
         <div class="palette">
             <input class="field" type="text" role="combobox" autofocus=true autocomplete="off" autocapitalize="off" spellcheck="false"

@@ -1,14 +1,14 @@
-//! The server that you point at lights up wherever it is drawn: on the stage, in the logs, in the story.
+//! Highlights the hovered server everywhere: in the cluster view, the logs and the event list.
 //!
-//! Whatever belongs to a server has `data-server`. The page notes in `data-pointed` which one is pointed at, and the style sheet
-//! compares the two, so nothing is rendered anew.
+//! A server's elements have `data-server`, and the root's `data-pointed` names the hovered server. The style
+//! sheet compares the two, so nothing is re-rendered.
 
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
-/// Marks the element that a word names by a selector in `data-lights`: an entry or a link.
+/// Highlights the entry or link that a hovered word refers to, by the selector in its `data-lights`.
 fn light(word: &Element) -> Option<()> {
     let find = |selector: &str| dom::find::<Element>(&dom::root()?, selector);
     if let Some(before) = find("[data-lit]") {
@@ -30,7 +30,7 @@ fn note(event: &PointerEvent) {
     }
 }
 
-/// Notes which server is pointed at, as long as it lives.
+/// Tracks the hovered server while mounted. Renders nothing.
 #[component]
 pub fn Pointed() -> Html {
     use_effect_with((), |()| {

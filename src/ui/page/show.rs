@@ -1,4 +1,4 @@
-//! The page for a room, or inside another page: stage, logs, one sentence, and the way through the steps.
+//! The reduced screen for presenting and embedding: the cluster, the logs, a caption and step buttons.
 
 use crate::i18n::say;
 use crate::ui::acts::{self};
@@ -11,7 +11,7 @@ use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use yew::prelude::*;
 
-/// The way to the whole page.
+/// Renders the button that leads to the full page.
 pub fn exit(layout: Layout) -> Html {
     html! {
         <span class="show-end">
@@ -24,7 +24,7 @@ pub fn exit(layout: Layout) -> Html {
     }
 }
 
-/// Stage, sentence, logs and steps.
+/// Shows a run in presentation or embedded mode.
 #[component]
 pub fn Show() -> Html {
     let page = use_page();

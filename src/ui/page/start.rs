@@ -1,4 +1,4 @@
-//! How the page starts: with the run that the tab showed, the one in the address, or a new one.
+//! Starts the page with the tab's previous run, the run in the URL, or a new one.
 
 use super::app::{App, AppProps};
 use super::{js, platform, router};
@@ -23,14 +23,15 @@ use gloo_timers::future::TimeoutFuture;
 /// How long the start waits for the tab's stored run.
 const STORAGE_WAIT_MS: u32 = 5000;
 
-/// Starts the page: makes the tank and mounts the components into `#app`. Where there is no page, in a
-/// worker, waits for work instead.
+/// The entry point: creates the run store, and mounts the components into `#app`. In a web worker, waits for
+/// jobs instead.
 pub fn start() {
     // `tests/page/lib.mjs` collects these lines.
     i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
     if web_sys::window().is_none() {
         return worker::serve();
     }
+
     language::begin();
     failure::watch_for_panics();
     Theme::named(prefs::read("theme").as_deref()).apply();
@@ -44,7 +45,8 @@ async fn open(session: Option<String>) {
     }
 }
 
-/// Begins the run that goes on, or else the one that the address asks for.
+/// Resumes the tab's saved run, or else creates the one in the URL. The URL's parameters are returned only
+/// for a new run.
 async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
     let mut trouble = None;
     let mut pending = None;
@@ -55,9 +57,11 @@ async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
             Either::Right(((), resuming)) => pending = Some(resuming),
         }
     }
+
     let wanted = runs::wanted();
     TimeoutFuture::new(0).await;
     let tank = new_run(&wanted)?;
+
     if let Some(why) = trouble {
         tank.notify(Tone::Trouble, why);
     }
@@ -67,39 +71,43 @@ async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
     Some((tank, Some(wanted)))
 }
 
-/// Begins the run that the address asks for: one that it has in it, or one of a setup.
+/// Creates a run from the URL's setup, and then opens the run in its fragment if there is one.
 fn new_run(wanted: &Wanted) -> Option<Tank> {
     let tank = match Tank::new(&wanted.setup, wanted.start.clone(), &Kept) {
         Ok(tank) => tank,
-        // What the address asks for was checked; if a run can't be made of it all the same, say why.
+        // The URL's setup was validated, so this is unexpected. Show the error, and use the default setup.
         Err(error) => {
             let tank = Tank::new(&Setup::new(5, 1), Start::Empty, &Kept).ok()?;
             tank.notify(Tone::Trouble, error.to_string());
             tank
         }
     };
-    // A typed state is to be looked at first.
+
+    // Pause, so that the user can inspect a typed state before it changes.
     if wanted.start != Start::Empty {
         tank.pause();
     }
     for trouble in &wanted.troubles {
         tank.notify(Tone::Trouble, String::from(trouble.clone()));
     }
+
     address::open(&tank);
     Some(tank)
 }
 
 /// Mounts the components into `#app`.
 async fn mount(tank: Tank, wanted: Option<Wanted>) {
-    // Creating the run and drawing the page would be one long task together.
+    // Yield to the browser, so that creating the run and the first render are separate tasks.
     TimeoutFuture::new(0).await;
 
     kept::install(&tank);
     let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
     let layout = if is_embedded { Layout::Embed } else { Layout::Workbench };
     let page = Page::new(platform::create(), tank.clone(), layout);
+
     if wanted.is_none() && page.addressed_screen() != Screen::Explore {
-        // The restored run is out of sight. If the user has not touched it, Explore opens running, as on a first visit.
+        // The restored run is off screen. If it has no actions, let it play when Explore opens, as on a first
+        // visit.
         if let Some(note) = tank.notice().filter(|notice| notice.tone == Tone::Note) {
             tank.dismiss(note.id);
         }
@@ -107,10 +115,12 @@ async fn mount(tank: Tank, wanted: Option<Wanted>) {
             tank.play();
         }
     }
+
     platform::follow_storage(&page);
     router::install(&page);
-    // Without `window.wavetank` the page works all the same.
+    // The page also works without `window.wavetank`.
     let _ = js::install(&page);
+
     let Some(root) = dom::query("#app") else { return };
     let picture = root.query_selector(".picture").ok().flatten();
     picture.iter().for_each(|picture| cluster::measure(&page, picture));

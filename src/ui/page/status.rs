@@ -1,5 +1,5 @@
-//! The status among the tools: who leads, what is committed, which promises hold; and what a screen reader is
-//! told of it.
+//! The status bar, with the leader, the commit index and the properties, and its announcements for screen
+//! readers.
 
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, Term};
@@ -23,7 +23,7 @@ fn committed(tank: &Tank) -> u64 {
     tank.with(|run| run.checker().committed().0)
 }
 
-/// The strip.
+/// The status bar.
 #[component]
 pub fn Status() -> Html {
     let tank = use_tank();
@@ -52,10 +52,10 @@ pub fn Status() -> Html {
     }
 }
 
-/// The name of the menu behind the pill, by which the browser opens it.
+/// The element id of the menu that lists the properties.
 const GUARANTEES: &str = "guarantees";
 
-/// One pill for all properties; each has its lamp behind it.
+/// A button that summarises all properties, and opens the status of each.
 #[component]
 fn Guarantees() -> Html {
     let violated = use_view(lamps::violated);
@@ -74,7 +74,7 @@ fn Guarantees() -> Html {
 /// The least time between two announcements, in real milliseconds.
 const LIVE_MS: u32 = 2000;
 
-/// Tells a screen reader what happened last, who leads and what is committed, at a rate at which it can be heard.
+/// Announces the last event, the leader and the commit index to screen readers, at a limited rate.
 #[component]
 pub fn Live() -> Html {
     let latest = use_mut_ref(Latest::default);

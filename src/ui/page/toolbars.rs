@@ -1,5 +1,5 @@
-//! A row of buttons (`role="toolbar"`) is one stop of the Tab key: the arrow keys go on within it. So what explains is a few stops
-//! away from what it explains.
+//! Makes each toolbar (`role="toolbar"`) a single tab stop, with the arrow keys moving inside it. This keeps
+//! the page's tab order short.
 
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, FocusEvent, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-/// The row that an element stands in. A menu that opens from it is a place of its own.
+/// Returns the toolbar that contains an element. A menu opened from a toolbar is not part of it.
 fn row_of(target: Option<web_sys::EventTarget>) -> Option<Element> {
     let element = target?.dyn_into::<Element>().ok()?;
     element.closest("[role=toolbar], [popover]").ok()?.filter(|row| !row.has_attribute("popover"))
@@ -18,7 +18,7 @@ fn buttons(row: &Element) -> Vec<HtmlElement> {
     all.filter(|button| button.closest("[popover]").is_ok_and(|menu| menu.is_none())).collect()
 }
 
-/// The button that has the focus is the row's only stop, until the focus leaves the row.
+/// Makes the focused button its toolbar's only tab stop, until the focus leaves the toolbar.
 fn entered(event: &Event) {
     let Some(row) = row_of(event.target()) else { return };
     let target = event.target();
@@ -32,7 +32,7 @@ fn left(event: &Event) {
     let next = event.dyn_ref::<FocusEvent>().and_then(|event| row_of(event.related_target()));
     if next.as_ref() != Some(&row) {
         for button in buttons(&row) {
-            // Without the attribute it is a stop again.
+            // Without `tabindex`, the button is a tab stop again.
             let _ = button.remove_attribute("tabindex");
         }
     }
@@ -45,16 +45,18 @@ fn pressed(event: &Event) {
         "ArrowLeft" => false,
         _ => return,
     };
+
     let Some(row) = row_of(event.target()) else { return };
     let buttons = buttons(&row);
     let target = event.target();
     let Some(at) = buttons.iter().position(|button| Some(button.as_ref()) == target.as_ref()) else { return };
     event.prevent_default();
     event.stop_propagation();
+
     let count = buttons.len();
     for step in 1..count {
         let next = &buttons[if forward { at + step } else { at + count - step } % count];
-        // What is hidden takes no focus: the one after it does.
+        // A hidden button refuses the focus, so try the next one.
         let _ = next.focus();
         if next.matches(":focus").unwrap_or(false) {
             next.set_tab_index(0);
@@ -63,7 +65,7 @@ fn pressed(event: &Event) {
     }
 }
 
-/// Has all rows of buttons behave so, as long as it lives.
+/// Manages the focus in all toolbars while mounted. Renders nothing.
 #[component]
 pub fn Toolbars() -> Html {
     use_effect_with((), |()| {

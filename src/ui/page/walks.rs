@@ -1,4 +1,5 @@
-//! Random walks of two tabs through the screens. The history, the storage and the database of runs are in memory.
+//! Tests that navigate two simulated tabs randomly through the screens. The history, the storage and the
+//! saved runs are in memory.
 
 use super::router::follow_address;
 use crate::grading::servers::LANGUAGES;
@@ -38,7 +39,7 @@ impl AddressBar for MemoryHistory {
     }
 }
 
-/// Keeps the runs of one tab by the page's policy. A run's name lists its actions.
+/// Saves a tab's runs in memory, with the page's eviction policy. A run's name lists its actions.
 #[derive(Default)]
 struct MemoryKeeper {
     runs: RefCell<Vec<StoredRun>>,
@@ -124,7 +125,7 @@ struct WalkingTab {
     /// The page as it was when it asked for a lesson that has yet to arrive.
     download: Option<Page>,
     writes: Vec<String>,
-    /// With its student, and whether the page said that it was stored.
+    /// Each piece of work, with its student and whether the page reported it as saved.
     work: Vec<(usize, MadeWork, bool)>,
 }
 
@@ -147,7 +148,7 @@ impl WalkingTab {
         self.work.push((self.page.latest().student, work, is_saved));
     }
 
-    /// Does what a person does on the open screen. `mark` is new each time.
+    /// Simulates a user's input on the open screen. `mark` is a unique text by which to find the work later.
     fn use_screen(&mut self, choice: usize, mark: String) {
         let page = &self.page.latest();
         match (&page.screen, choice) {
@@ -201,7 +202,7 @@ impl WalkingTab {
             return replay::answer(page, Some(choice % 2));
         }
         replay::answer(page, Some(choice % 2));
-        // An answer that waits for room gives way to one that another tab stores first.
+        // While the storage is full, an unsaved answer may be replaced by another tab's.
         self.remember(answer((!self.keeper.storage.is_full.get()).then_some(choice % 2)));
     }
 

@@ -5,12 +5,12 @@ use super::said::IntoHtml;
 use crate::i18n::Said;
 use yew::prelude::*;
 
-/// A button that programs find by `name`. It has the class `button` as well as `class`.
+/// Renders a button with `name` as its `data-do` attribute, and the classes `button` and `class`.
 pub fn button(name: &'static str, label: Said, class: &'static str, onclick: impl Fn() + 'static) -> Html {
     render(name, label, class, Callback::from(move |_| onclick()))
 }
 
-/// The same, for a handler that needs the page.
+/// Like [`button`], for a handler that needs the page.
 pub fn page_button(
     page: &Page,
     name: &'static str,

@@ -1,15 +1,15 @@
-//! The learner's own servers. Each change is stored at once. Code that is replaced as a whole becomes an earlier version,
-//! and those are never deleted.
+//! Stores the server code that a learner writes. Each edit is saved at once. Code that is replaced as a whole
+//! is kept as an earlier version, and never deleted.
 
 use super::page::ScreenStore;
 use crate::ui::store::storage::KeyStorage;
 use wavetank_guest::{LANGUAGES, Language, Stage};
 
-/// The work in one language.
+/// A learner's code, earlier versions and passed stages in one programming language.
 #[derive(Clone, Default, PartialEq)]
 struct ServerCode {
     code: Option<String>,
-    /// A version stays here when it is brought back, so a write that fails halfway can't lose it.
+    /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
     earlier: Vec<String>,
     passed: Vec<Stage>,
 }
@@ -45,23 +45,27 @@ impl CodeSlot {
             earlier: get(".earlier").and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default(),
             passed: Stage::ALL.into_iter().filter(|stage| digits.contains(to_digit(stage))).collect(),
         };
+
         let CodeSlot { own, stored } = self;
         if new.earlier != stored.earlier {
             own.earlier.retain(|version| !stored.earlier.contains(version) && !new.earlier.contains(version));
             own.earlier.extend_from_slice(&new.earlier);
         }
+
         if own.code == stored.code {
             own.code.clone_from(&new.code);
         } else if new.code != stored.code {
             own.replace(new.code.clone());
         }
+
         if new.passed != stored.passed {
             own.passed.clone_from(&new.passed);
         }
         *stored = new;
     }
 
-    /// Stops at the first refusal, so that code is overwritten only once its earlier version is stored.
+    /// Stores the changes. Stops at the first failure, so code is overwritten only once its earlier version
+    /// is stored.
     fn write(&mut self, storage: &KeyStorage, language: Language) -> Option<()> {
         let set = |part: &str, text: &str| {
             storage.set(&format!("server.{}{part}", language.name), text).then_some(())
@@ -120,7 +124,7 @@ impl CodeStore {
         self.slots[find_slot(language)].own.code.clone()
     }
 
-    /// The other versions, in the order in which they are brought back.
+    /// Returns the other versions, in the order in which they are restored.
     pub fn earlier(&self, language: Language) -> Vec<String> {
         let own = &self.slots[find_slot(language)].own;
         own.earlier.iter().filter(|version| Some(*version) != own.code.as_ref()).cloned().collect()
@@ -151,13 +155,14 @@ impl CodeStore {
         self.change(language, |own| own.replace(Some(code.into())));
     }
 
-    /// Replaces the code with some from elsewhere, which has passed no stage here.
+    /// Replaces the code with imported code, and clears the passed stages.
     pub fn adopt(&mut self, language: Language, code: &str) {
         self.replace(language, code);
         self.change(language, |own| own.passed.clear());
     }
 
-    /// Adds the code of a progress file. The file may be older than the code here, so that stays, with its passed stages.
+    /// Adds the code from a progress file. The file may be older, so existing code stays current and keeps
+    /// its passed stages.
     pub fn merge(&mut self, language: Language, code: &str) {
         self.change(language, |own| match &own.code {
             None => own.code = Some(code.into()),

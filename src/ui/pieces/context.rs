@@ -1,4 +1,4 @@
-//! How components get at the tank, and re-render when what they show has changed.
+//! Hooks that give components the application's state, and re-render them when it changes.
 
 use super::page::Page;
 use crate::ui::store::{Signal, StoreRef, Subscriber};
@@ -8,19 +8,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The page's tank.
-///
-/// # Panics
-/// Outside of the page, where there is no tank.
+/// Returns the run store of the open screen. Panics outside the root component.
 #[hook]
 pub fn use_tank() -> Tank {
     use_context::<Tank>().expect("components live inside the page, which provides its tank")
 }
 
-/// The page, with its current state.
-///
-/// # Panics
-/// Outside of the page.
+/// Returns the page, with its current state. Panics outside the root component.
 #[hook]
 pub fn use_page() -> Page {
     use_context::<Page>().expect("components live inside the page, which provides its state")
@@ -42,15 +36,15 @@ pub fn use_store<T: 'static>(store: StoreRef<T>) -> StoreRef<T> {
     store
 }
 
-/// Something computed from the tank. The component re-renders when it comes out different, which is
-/// looked at once a frame at most.
+/// Computes a value from the run store, and re-renders the component when that value changes. It is checked
+/// at most once per frame.
 #[hook]
 pub fn use_view<T: PartialEq + 'static>(compute: impl Fn(&Tank) -> T + 'static) -> Rc<T> {
     let tank = use_tank();
     use_view_of(tank, (), move |tank, ()| compute(tank))
 }
 
-/// As [`use_view`], for what depends on the page as well.
+/// Like [`use_view`], for a value that also depends on the page.
 #[hook]
 pub fn use_page_view<T: PartialEq + 'static>(compute: impl Fn(&Tank, &Page) -> T + 'static) -> Rc<T> {
     let tank = use_tank();
@@ -58,7 +52,7 @@ pub fn use_page_view<T: PartialEq + 'static>(compute: impl Fn(&Tank, &Page) -> T
     use_view_of(tank, page, compute)
 }
 
-/// As [`use_view`], for what depends on a component's own values as well.
+/// Like [`use_view`], for a value that also depends on `with`.
 #[hook]
 pub fn use_view_of<T: PartialEq + 'static, D: 'static>(
     tank: Tank,
@@ -79,15 +73,16 @@ pub fn use_view_of<T: PartialEq + 'static, D: 'static>(
 
 type Differs = Rc<dyn Fn(&Tank) -> bool>;
 
-/// What a view shows, whatever its type: one hook for all of them keeps the page small.
+/// The value that a component last rendered. Its type is erased, since one non-generic hook keeps the page
+/// small.
 #[derive(Default)]
 struct Shown {
     value: Option<Rc<dyn Any>>,
-    /// Whether it would come out different now.
+    /// Recomputes the value, and returns whether it has changed.
     differs: Option<Differs>,
 }
 
-/// What is shown by one view of a component, which re-renders when that would come out different.
+/// Returns a component's cached value, and re-renders the component when that becomes stale.
 #[hook]
 fn use_shown(tank: &Tank) -> Rc<RefCell<Shown>> {
     let update = use_force_update();

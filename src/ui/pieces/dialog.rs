@@ -1,4 +1,4 @@
-//! A dialog: the browser's own, so that focus and Escape behave.
+//! A modal dialog. It uses the native `<dialog>`, which handles focus and Escape.
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
@@ -8,14 +8,10 @@ use crate::ui::tank::Tank;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// What a dialog needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct DialogProps {
-    /// Its heading.
     pub title: AttrValue,
-    /// It was closed.
     pub on_close: Callback<()>,
-    /// What stands in it.
     pub children: Html,
 }
 
@@ -24,9 +20,9 @@ pub struct DialogProps {
 pub fn Dialog(props: &DialogProps) -> Html {
     let place = use_node_ref();
     use_effect_with(place.clone(), |place| {
-        // A dialog that can't be modal does not open; its keys and buttons remain.
+        // If the browser refuses to show it as a modal, the dialog stays closed.
         let opened = place.cast::<HtmlDialogElement>().filter(|dialog| dialog.show_modal().is_ok());
-        // Closed before it goes, it gives the focus back.
+        // Close the dialog before it is removed, so that the browser restores the focus.
         move || opened.iter().for_each(HtmlDialogElement::close)
     });
     let onclose = props.on_close.reform(|_: Event| ());
@@ -42,7 +38,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
     }
 }
 
-/// Time stands still while a dialog is open that is about the moment.
+/// Pauses the run while the component is mounted, for dialogs about the current moment.
 #[hook]
 pub fn use_still(tank: &Tank) {
     let tank = tank.clone();

@@ -1,4 +1,4 @@
-//! Fields of forms.
+//! Form fields, and helpers for their events.
 
 use crate::i18n::{Said, say};
 use crate::ui::browser::hooks::clone;
@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::{Callback, Html, InputEvent, SubmitEvent, TargetCast, html};
 
-/// What now stands in a field.
+/// Returns the value of the field that fired an event. A checkbox gives `yes` or `no`.
 pub fn value_of(event: &impl AsRef<Event>) -> String {
     let Some(target) = event.as_ref().target() else { return String::new() };
     match target.dyn_into::<HtmlInputElement>() {
@@ -29,7 +29,7 @@ pub struct NumberField<'a> {
 }
 
 impl NumberField<'_> {
-    /// The number, or a sentence that names the bounds.
+    /// Parses the number. The error is a message that names the bounds.
     pub fn parse(self) -> Result<u32, String> {
         let (least, most) = self.bounds;
         let number = self.text.trim().parse().ok().filter(|number| (least..=most).contains(number));
@@ -60,7 +60,7 @@ pub fn bind<T: 'static, E: AsRef<Event>>(
     Callback::from(clone!([store], move |event: E| store.update(|state| set(state, value_of(&event)))))
 }
 
-/// Takes a form that is submitted, and returns what stands in its first field.
+/// Prevents a form's default submission, and returns the value of its first input.
 #[must_use]
 pub fn submitted(event: &SubmitEvent) -> Option<String> {
     event.prevent_default();

@@ -1,4 +1,4 @@
-//! A job in the worker that lives as long as its component.
+//! A hook that runs a worker job for as long as a component is mounted.
 
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
@@ -7,7 +7,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
-/// The latest news of a job. Another job, or other files, end the one before.
+/// Runs a job, and returns its latest update. A change of the job or the files restarts it.
 #[hook]
 pub fn use_job(job: Job, files: Vec<File>) -> Rc<News> {
     let waiting = || Rc::new(News::Reading { percent: 0 });

@@ -1,4 +1,4 @@
-//! A link to be copied.
+//! A read-only field with a link and a copy button.
 
 use super::said::IntoHtml;
 use crate::i18n::{Said, say};
@@ -8,29 +8,26 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Longer links are cut off by some chats and mail programs, which is worth a word.
+/// Longer links get a warning, since some chat and mail programs truncate them.
 const SHORT_CHARACTERS: usize = 2000;
 
-/// What became of the link.
+/// The state of a link that is created asynchronously.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Made {
-    /// Packing takes a moment.
+    /// The content is still being compressed.
     #[default]
     Packing,
-    /// It is there.
     Link(AttrValue),
-    /// Why there is none.
+    /// Why the link could not be created.
     Trouble(AttrValue),
 }
 
-/// What the field for a link needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LinkProps {
-    /// The link, as far as it is there.
     pub made: Made,
 }
 
-/// The link, to be copied.
+/// Shows a link, with buttons to copy and to open it.
 #[component]
 pub fn LinkField(props: &LinkProps) -> Html {
     let said = use_state(|| None::<Said>);
@@ -42,6 +39,7 @@ pub fn LinkField(props: &LinkProps) -> Html {
             _ => html! { <p class="faint" role="status">{ say!("panel-share-packing").into_html() }</p> },
         };
     };
+
     let copy = copy_field(&field, Callback::from(clone!([said], move |outcome| said.set(Some(outcome)))));
     let select = |event: FocusEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -49,6 +47,7 @@ pub fn LinkField(props: &LinkProps) -> Html {
         }
     };
     let count = link.chars().count();
+
     html! {
         <>
             <div class="share-link">
@@ -67,16 +66,17 @@ pub fn LinkField(props: &LinkProps) -> Html {
     }
 }
 
-/// Whether the clipboard took it.
+/// Copies text to the clipboard. Returns whether that worked.
 pub async fn copied(text: &str) -> bool {
     let navigator = gloo_utils::window().navigator();
-    // There is none on a page that came without encryption.
+    // Pages served without HTTPS have no clipboard API.
     let has_clipboard =
         js_sys::Reflect::get(&navigator, &"clipboard".into()).is_ok_and(|clipboard| clipboard.is_object());
     has_clipboard && JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
 }
 
-/// Copies a field's text, or else selects it to be copied by hand. `done` hears which.
+/// Returns a handler that copies a field's text, or selects it if copying is blocked. `done` gets a message
+/// that says which.
 pub fn copy_field(field: &NodeRef, done: Callback<Said>) -> Callback<MouseEvent> {
     Callback::from(clone!([field], move |_| {
         let Some(field) = field.cast::<HtmlInputElement>() else { return };

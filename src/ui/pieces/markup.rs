@@ -1,4 +1,5 @@
-//! Plain elements around texts. Each `html!` costs code of its own, so panels that are mostly text share these.
+//! Helpers that build plain HTML elements. Each `html!` adds code to the page, so text-heavy panels share
+//! these.
 
 use yew::prelude::*;
 
@@ -7,12 +8,12 @@ pub fn element(tag: &'static str, text: &str) -> Html {
     around(tag, "", Html::from(text.to_owned()))
 }
 
-/// An element with a class, around others.
+/// Wraps `children` in an element with a class.
 pub fn around(tag: &'static str, class: &'static str, children: Html) -> Html {
     html! { <@{tag} class={(!class.is_empty()).then_some(class)}>{ children }</@> }
 }
 
-/// Nodes, one after the other.
+/// Concatenates nodes into a fragment.
 pub fn join(nodes: Vec<Html>) -> Html {
     nodes.into_iter().collect()
 }
@@ -22,7 +23,7 @@ pub fn list(tag: &'static str, items: &[String]) -> Html {
     around(tag, "", join(items.iter().map(|item| element("li", item)).collect()))
 }
 
-/// A table of at most so many columns. Its first row and its first column are headers.
+/// Builds a table of at most `columns` columns. The first row and the first column are headers.
 pub fn table(rows: &[Vec<String>], columns: usize) -> Html {
     let row = |(at, cells): (usize, &Vec<String>)| {
         let cell = |(column, text): (usize, &String)| {
@@ -33,7 +34,8 @@ pub fn table(rows: &[Vec<String>], columns: usize) -> Html {
     around("table", "", around("tbody", "", join(rows.iter().enumerate().map(row).collect())))
 }
 
-/// Pages that only paper shows. They stand in the body, since a dialog or a panel would cut them off.
+/// Renders pages that appear only in print. They go directly into `<body>`, since a dialog or panel would
+/// clip them.
 pub fn on_paper(pages: Html) -> Html {
     let paper = html! { <div class="paper" aria-hidden="true">{ pages }</div> };
     create_portal(paper, gloo_utils::body().into())

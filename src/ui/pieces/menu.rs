@@ -4,14 +4,12 @@ use super::popover;
 use crate::ui::browser::hooks::clone;
 use yew::prelude::*;
 
-/// What a [`Menu`] needs.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
-    /// The name by which its button opens it.
+    /// The id that the opening button names in `popovertarget`.
     pub id: &'static str,
-    /// Its name for screen readers.
+    /// The menu's name for screen readers.
     pub label: AttrValue,
-    /// Its buttons.
     pub children: Html,
 }
 

@@ -1,4 +1,4 @@
-//! What panels are made of: buttons, dialogs, fields, tabs, and how a component gets at the run and the page's state.
+//! Shared widgets: buttons, dialogs, fields, menus, tabs and tooltips.
 
 pub mod button;
 pub mod code;

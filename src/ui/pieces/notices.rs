@@ -1,4 +1,5 @@
-//! Shows one notice at a time. A refusal and a sender's note stay until they are dismissed; other notes go by themselves.
+//! Shows one notice at a time. Errors and a sender's note stay until they are dismissed, and other notes time
+//! out.
 
 use crate::i18n::say;
 use crate::ui::pieces::context::{use_tank, use_view};

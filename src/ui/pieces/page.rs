@@ -1,4 +1,4 @@
-//! The owner of everything in a tab: the open screen, the runs, and the screens' stores. It needs no browser.
+//! The root of a tab's state: the open screen, the runs, and the screens' stores. Needs no browser.
 
 use super::page_state::{Change, Layout, PageState};
 use crate::i18n::Arg;
@@ -12,7 +12,7 @@ use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// The key of the number of the student who uses this browser.
+/// The storage key for the number of the current student.
 const STUDENT: &str = "student";
 
 /// The state of a screen.
@@ -22,17 +22,17 @@ pub trait ScreenStore: 'static {
 
     fn load(storage: KeyStorage) -> Self;
 
-    /// Takes what another tab has stored.
+    /// Reloads after another tab has changed the storage.
     fn refresh(&mut self) {}
 }
 
-/// The tab's history. Addresses begin at their `?`.
+/// The tab's URL and history. An address here is only the query and the fragment.
 pub trait AddressBar {
     fn address(&self) -> String;
     fn set_address(&self, address: &str, is_new_entry: bool);
 }
 
-/// What the browser, or a test, gives to a page.
+/// The storage and history that the page uses. Tests supply in-memory ones.
 pub struct Platform {
     pub storage: KeyStorage,
     /// Survives a reload, and is not shared with other tabs.
@@ -46,7 +46,7 @@ struct PageOwner {
     state: StoreRef<Rc<PageState>>,
     explore: Tank,
     lesson: OnceCell<Tank>,
-    /// By student. Shared stores are those of student 0.
+    /// The screens' stores, indexed by student. Shared stores belong to student 0.
     stores: RefCell<Vec<Rc<StoreMap>>>,
     storage_changed: Signal,
 }
@@ -77,7 +77,7 @@ fn read_student(storage: &KeyStorage) -> usize {
 }
 
 impl Page {
-    /// Opens the screen of the address. A lesson has to be loaded first.
+    /// Creates the page on the screen that the URL names. A lesson opens later, once it has loaded.
     pub fn new(platform: Platform, explore: Tank, layout: Layout) -> Page {
         let state = Rc::new(PageState::new(&platform.storage, layout, read_student(&platform.storage)));
         let owner = PageOwner {
@@ -133,7 +133,7 @@ impl Page {
         self.tank()
     }
 
-    /// Opens Explore. From a lesson, the lesson's run comes along, as a run of this author.
+    /// Opens Explore. From a lesson, copies the lesson's run there and attributes it to `author`.
     pub fn continue_in_explore(&self, author: RunAuthor) {
         let document = self.latest().screen.is_lesson().then(|| self.tank().document());
         let tank = self.enter_explore();
@@ -153,11 +153,13 @@ impl Page {
         if self.addressed_screen() != screen {
             self.set_address(&screen, true);
         }
+
         let before = self.tank();
         let is_other = self.latest().screen != screen;
-        // What was said while a lesson loaded is about that lesson.
+        // Notices shown while a lesson loaded are about that lesson, so keep them.
         let keeps_notices = self.latest().loading.is_some() && screen.is_lesson();
         self.update(|state| state.enter(screen));
+
         if is_other {
             before.select(None);
             if !keeps_notices {
@@ -184,7 +186,7 @@ impl Page {
         }
     }
 
-    /// Says on the open screen that something was not done.
+    /// Shows an error notice on the open screen.
     pub fn warn(&self, text: impl Into<Arg>) {
         self.tank().notify(Tone::Trouble, text);
     }
@@ -213,6 +215,7 @@ impl Page {
             // Some tasks need commands, so the lesson's card has a console of its own.
             return self.update(|state| state.console_wanted += 1);
         }
+
         let presents_explore = change == Change::Present(true) && !screen.is_lesson();
         if (change.needs_explore() || presents_explore) && *screen != Screen::Explore {
             if change.is_about_the_run() {
@@ -221,6 +224,7 @@ impl Page {
                 self.show(Screen::Explore)
             }
         }
+
         self.update(|state| state.apply(change, &self.platform().storage));
         if let (Change::Language, Screen::Lesson(link)) = (change, &self.latest().screen) {
             self.open_link(link.clone());
@@ -254,7 +258,8 @@ impl Page {
         Rc::clone(&stores[student])
     }
 
-    /// Lets another student work, in all tabs. Returns false, and changes nothing, if that can't be stored.
+    /// Switches all tabs to another student. Returns `false`, and changes nothing, if the choice cannot be
+    /// stored.
     pub fn switch_student(&self, student: usize) -> bool {
         let is_stored =
             u8::try_from(student).is_ok() && self.platform().storage.set(STUDENT, &student.to_string());
@@ -262,7 +267,7 @@ impl Page {
         is_stored
     }
 
-    /// Takes what another tab has stored.
+    /// Reloads all stores after another tab has changed the storage.
     pub fn refresh(&self) {
         self.owner.storage_changed.notify();
         let student = read_student(&self.platform().storage);

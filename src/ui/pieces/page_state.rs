@@ -1,4 +1,4 @@
-//! What is open on the page and what the person prefers, beside the run: one state, changed in one place.
+//! The state of the user interface apart from the run: the open screen, dialog and tab, and the preferences.
 
 use crate::raft::{Rule, ServerId, ServerSet};
 use crate::ui::browser::language::Language;
@@ -6,46 +6,43 @@ use crate::ui::browser::prefs::Theme;
 use crate::ui::setup::screen::{LessonLink, Screen};
 use crate::ui::store::storage::KeyStorage;
 
-/// The characters that are shortcuts even while the tools are closed. No command begins with one.
+/// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
 
-/// A dialog.
+/// A dialog that the page can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Open {
     /// The setup form.
     Setup,
-    /// The list of keys.
+    /// The list of keyboard shortcuts.
     Keys,
-    /// Exports.
     Export,
-    /// The list of kept runs.
+    /// The list of saved runs.
     Runs,
-    /// What finds everything.
+    /// The command palette.
     Palette,
-    /// Sharing.
     Share,
-    /// All terms.
     Glossary,
 
-    /// What the lamp of that number is about.
+    /// The explanation of the property with this index.
     Property(usize),
     /// Figure 2, at this rule.
     Rule(Rule),
 }
 
-/// How much of the page there is.
+/// Whether the page is shown in full, presented or embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layout {
-    /// All of it.
+    /// The full page.
     Workbench,
-    /// Stage, logs and a sentence, large, for a room.
+    /// Only the cluster, the logs and a caption, enlarged for a projector.
     Present,
-    /// The same inside another page.
+    /// Only the cluster, the logs and a caption, inside another page.
     Embed,
 }
 
 impl Layout {
-    /// Its name in the style sheets.
+    /// The layout's CSS class.
     pub fn class(self) -> Option<&'static str> {
         match self {
             Layout::Workbench => None,
@@ -55,12 +52,12 @@ impl Layout {
     }
 }
 
-/// Where the servers stand in the picture.
+/// How the servers are arranged in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
     /// In a ring, beside the logs.
     Ring,
-    /// Each at the head of its log.
+    /// In rows, each server beside its log.
     Rows,
 }
 
@@ -99,52 +96,49 @@ pub fn is_tool(tab: usize) -> bool {
     PLACES[place_of(tab)].0 != "learn"
 }
 
-/// What is open, and what is preferred.
+/// The open screen, dialog and tab, and the user's preferences.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PageState {
-    /// The servers that are to be cut off from the rest, while a partition is put together.
+    /// The servers chosen for one side, while the user builds a partition.
     pub partition: Option<ServerSet>,
     /// The dialog that is open.
     pub open: Option<Open>,
     /// Whether the tools are open.
     pub tools: bool,
-    /// Whether the details of what is selected were asked for.
+    /// Whether the user has asked for the details of the selection.
     pub details: bool,
-    /// The arrangement that the person has chosen, if any.
+    /// The arrangement that the user has chosen. `None` lets the page choose.
     pub arrangement: Option<Arrangement>,
-    /// The tab that is in sight. While the tools are closed, one of theirs means that none is.
+    /// The selected sidebar tab. A tool's tab is hidden while the tools are closed.
     pub tab: usize,
-    /// The panel that was in sight last, of each place.
+    /// The tab last selected in each group.
     pub left: [usize; PLACES.len()],
-    /// How often a tab was brought into sight, also one that was there already.
+    /// Counts requests for a tab, including those for the one already selected.
     pub tabs_asked: u32,
-    /// How often somebody wanted to type into the console: each time it gets the focus.
+    /// Counts requests for the console. Each one focuses its input.
     pub console_wanted: u32,
     /// Whether the space-time diagram is open.
     pub diagram_open: bool,
     /// Whether single-key shortcuts are on.
     pub shortcuts: bool,
-    /// Which colours.
     pub theme: Theme,
-    /// Which language.
     pub language: &'static Language,
-    /// How much of the page there is.
     pub layout: Layout,
     /// Whether Explore shows the panel that records a lesson.
     pub is_recording: bool,
     pub screen: Screen,
-    /// The lesson that was asked for, until a screen opens.
+    /// The lesson that is being loaded.
     pub loading: Option<LessonLink>,
     /// Counts requests for screens, so that a download that ends after the user has moved on opens nothing.
     pub navigations: u32,
     /// The number of the student whose work is shown.
     pub student: usize,
-    /// Whether Explore has the tools open, even while another screen is.
+    /// Whether Explore has its tools open. Remembered while another screen is shown.
     explore_tools: bool,
 }
 
 impl PageState {
-    /// A page that was just opened, as the person prefers it.
+    /// Returns the initial state, with the stored preferences.
     #[must_use]
     pub fn new(storage: &KeyStorage, layout: Layout, student: usize) -> PageState {
         let tools = storage.get("tools").as_deref() == Some("on");
@@ -173,14 +167,14 @@ impl PageState {
     }
 }
 
-/// What can be opened, closed and preferred.
+/// An update to the [`PageState`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Change {
-    /// Begins to put a partition together, or gives it up.
+    /// Starts or cancels building a partition.
     Partition(bool),
-    /// Moves a server to the other side of it.
+    /// Moves a server to the other side of the partition being built.
     Toggle(ServerId),
-    /// Opens a dialog, in the place of another one.
+    /// Opens a dialog, replacing any other.
     Open(Open),
     /// Closes that dialog, if it is the one that is open.
     Close(Open),
@@ -193,32 +187,31 @@ pub enum Change {
 
     /// Opens Explore without the examples or the legend.
     Explore,
-    /// Brings a tab into sight.
+    /// Selects a sidebar tab.
     Tab(usize),
-    /// Brings the console into sight, to type there.
+    /// Shows the console, and focuses its input.
     Console,
     /// Opens or closes the space-time diagram.
     Diagram(bool),
     /// Switches single-key shortcuts.
     Shortcuts(bool),
-    /// Other colours.
     Theme(Theme),
-    /// The user has chosen another language, and the page speaks it by now.
+    /// Records the new language, after its catalogue has loaded.
     Language,
-    /// Begins to present, or ends it.
+    /// Enters or leaves presentation mode.
     Present(bool),
     /// Opens or closes the panel that records a lesson, also for the next visit.
     Record(bool),
 }
 
 impl Change {
-    /// Whether it opens a tool that examines the run on the screen.
+    /// Whether this change opens a tool that examines the displayed run.
     pub(super) fn is_about_the_run(self) -> bool {
         matches!(self, Change::Tools(true) | Change::Console | Change::Diagram(true))
             || matches!(self, Change::Tab(tab) if is_tool(tab))
     }
 
-    /// Whether it opens something that only Explore has.
+    /// Whether this change opens something that only Explore has.
     pub(super) fn needs_explore(self) -> bool {
         self.is_about_the_run()
             || matches!(
@@ -232,11 +225,11 @@ impl Change {
 }
 
 impl PageState {
-    /// Whether the open screen takes a key, as the list of keys names it.
+    /// Whether a shortcut is active on the open screen. `key` is spelled as in the list of shortcuts.
     pub fn takes_shortcut(&self, key: &str) -> bool {
         let is_basic = key.chars().count() > 1 || BASIC_KEYS.contains(&key);
         match self.screen {
-            // These would replace the lesson or its run, also in a room or in slides.
+            // These keys would replace the lesson or its run, so they are off in every layout.
             Screen::Lesson(_) if ["0", "L", "S", "W"].contains(&key) => false,
             _ if self.tools || self.layout != Layout::Workbench => true,
             Screen::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
@@ -253,10 +246,12 @@ impl PageState {
         if screen == self.screen {
             return;
         }
+
         if self.screen.shows_explore() {
             self.explore_tools = self.tools;
         }
         self.tools = self.explore_tools && screen.shows_explore();
+
         self.partition = None;
         self.open = None;
         self.details = false;

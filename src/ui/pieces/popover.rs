@@ -13,7 +13,7 @@ pub fn on_dismiss(place: Element, close: impl Fn() + Clone + 'static) -> [EventL
     let handle = move |event: &Event| match event.dyn_ref::<KeyboardEvent>() {
         _ if place.matches("[popover]:not(:popover-open)").unwrap_or(false) => {}
         Some(key) if key.key() == "Escape" => {
-            // It closes this and nothing else.
+            // Keep Escape from also closing whatever is behind the popover.
             event.stop_immediate_propagation();
             close();
         }

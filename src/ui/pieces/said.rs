@@ -1,4 +1,4 @@
-//! A message of the catalogue as the text of an element.
+//! Converts a translated message to Yew's `Html`.
 
 use crate::i18n::Said;
 use yew::Html;

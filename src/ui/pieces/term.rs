@@ -1,5 +1,5 @@
-//! Terms that explain themselves: pointed at, tapped or focused, a term says what it means and where the paper's Figure 2 has it.
-//! [`explained`] finds the terms in a text, in the page's language.
+//! Tooltips for glossary terms. On hover, tap or focus, a term shows its definition and its source in the
+//! paper. [`explained`] finds the terms in a text.
 
 use super::popover;
 use super::said::IntoHtml;
@@ -12,12 +12,12 @@ use std::fmt::Display;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How a term stands in texts; two names of one thing have a slash between them.
+/// Returns a term's name in the page's language. Synonyms are separated by a slash.
 pub fn name(term: &'static str) -> Said {
     say!("term-name", term)
 }
 
-/// What a term means, and where to read on.
+/// Renders a term's definition and source.
 pub fn meaning(term: &'static str) -> Html {
     html! {
         <>
@@ -27,8 +27,8 @@ pub fn meaning(term: &'static str) -> Html {
     }
 }
 
-/// A text whose terms explain themselves, each at its first occurrence. In a long list Tab passes them by, since there would be
-/// hundreds of stops: the glossary has them all.
+/// Renders a text with a tooltip on the first occurrence of each glossary term. With `in_list`, the terms are
+/// not tab stops, since a long list would have hundreds.
 pub fn explained(text: impl Display, in_list: bool) -> Html {
     let names: Vec<(&'static str, String)> =
         TERMS.iter().map(|term| (*term, name(term).to_string())).collect();
@@ -40,7 +40,7 @@ pub fn explained(text: impl Display, in_list: bool) -> Html {
     html! { <>{ for parts(&text, &names).into_iter().enumerate().map(part) }</> }
 }
 
-/// A text in parts, of which some are terms.
+/// Splits a text into plain parts and glossary terms.
 fn parts<'a>(text: &'a str, names: &[(&'static str, String)]) -> Vec<(Option<&'static str>, &'a str)> {
     let mut parts: Vec<(Option<&'static str>, &str)> = Vec::new();
     let (mut begin, mut at) = (0, 0);
@@ -60,7 +60,7 @@ fn parts<'a>(text: &'a str, names: &[(&'static str, String)]) -> Vec<(Option<&'s
     parts
 }
 
-/// Where a name ends that begins here, as a word of its own, whatever its case; also in the plural.
+/// Returns the end offset if `name` or its plural occurs at `at` as a whole word, ignoring case.
 fn end_of(text: &str, at: usize, name: &str) -> Option<usize> {
     let is_letter = |letter: Option<char>| letter.is_some_and(|letter| letter.is_ascii_alphanumeric());
     let end = at + name.len();
@@ -78,17 +78,17 @@ fn end_of(text: &str, at: usize, name: &str) -> Option<usize> {
 #[derive(Clone, PartialEq, Properties)]
 struct TermProps {
     term: &'static str,
-    /// As it stands in the text.
+    /// The term as it is written in the text.
     text: AttrValue,
     in_list: bool,
 }
 
 thread_local! {
-    /// How many terms there have been: each tip has a name of its own.
+    /// A counter that gives each tooltip a unique id.
     static COUNT: Cell<u32> = const { Cell::new(0) };
 }
 
-/// A term, with its tip while it is pointed at or has the focus.
+/// A glossary term that shows its tooltip on hover or focus.
 #[component]
 fn Term(props: &TermProps) -> Html {
     let TermProps { term, text, in_list } = props;

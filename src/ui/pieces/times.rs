@@ -1,4 +1,5 @@
-//! Text in which a time, such as “182 ms”, stays on one line. Its characters do not change, so it reads the same when it is copied.
+//! Keeps durations such as “182 ms” on one line. It uses markup instead of no-break spaces, so copied text is
+//! unchanged.
 
 use yew::prelude::*;
 
@@ -11,7 +12,7 @@ pub fn unbroken(text: &str) -> Html {
     html! { <>{ before }<span class="unbroken">{ time }</span>{ unbroken(after) }</> }
 }
 
-/// The text before its first time, that time, and the rest.
+/// Splits a text into the part before its first duration, the duration, and the rest.
 fn first_time(text: &str) -> Option<(&str, &str, &str)> {
     text.match_indices(' ').find_map(|(space, _)| {
         let (head, tail) = text.split_at(space);

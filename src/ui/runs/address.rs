@@ -1,5 +1,5 @@
-//! The page's address: the setup after its `?`, and a whole run behind its `#`. A run wins; the setup is
-//! what a page without one begins with.
+//! Reads and changes the page's URL. Its query holds a setup, and its fragment may hold a whole run, which
+//! takes precedence.
 
 use crate::i18n::say;
 use crate::timeline::Document;
@@ -13,19 +13,19 @@ use wasm_bindgen::JsValue;
 /// The longest note that goes with a link, in characters: it has to fit a notice.
 pub const NOTE_MAX: usize = 140;
 
-/// What stands behind the `#`, with it.
+/// Returns the URL's fragment, including the `#`.
 #[must_use]
 pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Whether there is a run in the address.
+/// Whether the URL's fragment holds a run.
 #[must_use]
 pub fn has_run() -> bool {
     is_link(&hash())
 }
 
-/// Opens the run in the address, if there is one.
+/// Opens the run in the URL's fragment, if there is one.
 pub fn open(tank: &Tank) {
     let hash = hash();
     if is_link(&hash) {
@@ -33,8 +33,8 @@ pub fn open(tank: &Tank) {
     }
 }
 
-/// Opens the run in a link. A broken one says what is wrong with it, stays where it is, to be mended or copied,
-/// and what runs goes on. Whether it could be opened.
+/// Opens the run in a link, and returns whether that worked. An invalid link shows an error, and leaves the
+/// URL and the current run unchanged.
 pub fn open_link(tank: &Tank, text: &str) -> bool {
     let note = text.split_once(NOTE).map(|(_, note)| clip(url::decode(note).trim(), NOTE_MAX));
     let opened = Document::from_text(text)
@@ -51,13 +51,13 @@ pub fn open_link(tank: &Tank, text: &str) -> bool {
     opened.is_ok()
 }
 
-/// The address of a link, without what this page was set up with.
+/// Returns the page's URL with `link` as its fragment, and no query.
 #[must_use]
 pub fn of_link(link: &str) -> String {
     with_query(&format!("#{link}"))
 }
 
-/// The address of a run, with a note for the recipient unless that is empty.
+/// Appends a note for the recipient to a run's URL, unless the note is empty.
 #[must_use]
 pub fn with_note(address: &str, note: &str) -> String {
     match note.trim() {
@@ -74,21 +74,21 @@ pub fn with_note(address: &str, note: &str) -> String {
     }
 }
 
-/// The address of the page without its `?`, with another one.
+/// Returns the page's URL with its query and fragment replaced by `query`.
 #[must_use]
 pub fn with_query(query: &str) -> String {
-    // Of a page that lies in a file, the origin is no address.
+    // Cut the whole URL, since a `file:` page has no usable origin.
     let whole = window().location().href().unwrap_or_default();
     whole.split(['?', '#']).next().unwrap_or_default().to_owned() + query
 }
 
-/// What stands behind the `?`, with it.
+/// Returns the URL's query, including the `?`.
 #[must_use]
 pub fn query() -> String {
     window().location().search().unwrap_or_default()
 }
 
-/// The address of the whole page, for one that stands inside another.
+/// Returns the current URL without `embed`, to open an embedded page by itself.
 #[must_use]
 pub fn unframed() -> String {
     let search = query();
@@ -97,17 +97,18 @@ pub fn unframed() -> String {
     with_query(&format!("?{}{}", rest.join("&"), hash()))
 }
 
-/// Puts a setup into the address, in the place of what was there.
+/// Replaces the URL's query and clears its fragment, without a new history entry.
 pub fn set(query: &str) {
     go_to(query, "", false);
 }
 
-/// Changes the address, with a new entry in the history or without. A page inside another one stays there, and leaves the history
-/// to that page.
+/// Changes the URL, optionally as a new history entry. An embedded page keeps `embed`, and never adds entries
+/// to its host's history.
 pub fn go_to(query: &str, hash: &str, is_new_entry: bool) {
     let embed = url::parse(&self::query()).embed;
     let query = if embed && query.is_empty() { "?explore" } else { query };
     let address = with_query(&format!("{query}{}{hash}", if embed { "&embed" } else { "" }));
+
     if let Ok(history) = window().history() {
         // An address that can't be changed (in a sandboxed frame, for instance) stays as it is.
         let _ = match is_new_entry && !embed {

@@ -1,4 +1,4 @@
-//! Beginning runs: from the address, with another seed, from a file; and saving them.
+//! Starts new runs, from the URL or with another seed, and downloads the open run.
 
 use crate::i18n::say;
 use crate::raft::Timer;
@@ -12,7 +12,7 @@ use crate::ui::tank::{Tank, Tone};
 /// How many seeds are tried for a clean first election. Some setups have none.
 const SEEDS_TRIED: u64 = 40;
 
-/// A seed that nobody chose. Small, so that it can be read out; without a source of chance it is 1.
+/// Returns a random seed that is small enough to read aloud, or 1 if no randomness is available.
 #[must_use]
 pub fn fresh_seed() -> Seed {
     let mut bytes = [0; 4];
@@ -22,7 +22,7 @@ pub fn fresh_seed() -> Seed {
     }
 }
 
-/// Moves on to the first seed from the setup's own with which only one server becomes a candidate.
+/// Increments the setup's seed until the first election has only one candidate.
 fn choose_clean_seed(setup: &mut Setup) {
     for _ in 0..SEEDS_TRIED {
         if has_one_candidate(setup) {
@@ -44,7 +44,7 @@ fn has_one_candidate(setup: &Setup) -> bool {
     second_us - first_us > setup.options.fsync.max_us + setup.options.link.latency.max_us
 }
 
-/// What the page's address asks for. Without a seed in it, the run begins with a clean election.
+/// Parses the page's URL. If it has no seed, picks one whose first election has a single candidate.
 #[must_use]
 pub fn wanted() -> url::Wanted {
     let mut wanted = url::parse(&address::query());
@@ -55,17 +55,17 @@ pub fn wanted() -> url::Wanted {
     wanted
 }
 
-/// The same run, from its start.
+/// Restarts the run with the same setup and seed.
 pub fn reset_same(tank: &Tank) {
     if tank.has_guests() {
-        // Their answers belong to this very run.
+        // The guests' recorded steps are valid only in this run, so rewind it instead.
         return tank.seek(Target::Start);
     }
     let recording = tank.recording();
     begin(tank, &recording.setup, recording.start);
 }
 
-/// The same setup with another seed.
+/// Restarts the run with a new random seed.
 pub fn reset_seed(tank: &Tank) {
     if let Err(why) = tank.with(|run| run.world().check_own_code()) {
         return tank.notify(Tone::Trouble, say!("page-refused", why));
@@ -75,7 +75,7 @@ pub fn reset_seed(tank: &Tank) {
     begin(tank, &setup, recording.start);
 }
 
-/// A new run, which the page's address then names. Whether it could begin.
+/// Starts a run, and puts its setup into the URL. Returns whether the setup was valid.
 pub fn begin(tank: &Tank, setup: &Setup, start: Start) -> bool {
     let result = tank.reset_to(setup, start);
     match &result {
@@ -85,7 +85,7 @@ pub fn begin(tank: &Tank, setup: &Setup, start: Start) -> bool {
     result.is_ok()
 }
 
-/// Hands the run to the person as a file, with all its branches.
+/// Downloads the run as a file, with all its branches.
 pub fn save(tank: &Tank) {
     let document = tank.document();
     let (seed, at_us) = tank.with(|run| (run.world().setup().seed, run.world().now_us()));

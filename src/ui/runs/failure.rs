@@ -1,5 +1,5 @@
-//! What is shown when the module has failed. A panic leaves borrowed state behind, so nothing of the tank is
-//! touched then: the run as it was last noted lies in its journal ([`crate::ui::runs::kept`]).
+//! The screen shown after a panic. The run store may still be borrowed then, so the run is recovered from its
+//! journal ([`crate::ui::runs::kept`]).
 
 use crate::i18n::say;
 use crate::ui::browser::{failed, files};
@@ -7,9 +7,9 @@ use crate::ui::runs::kept;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 
-/// Never a blank page: from now on a panic says what happened, and offers the recording so far.
+/// Installs a panic hook that shows the error and offers the run for download.
 pub fn watch_for_panics() {
-    // Yew sets its own hook when it starts, unless it is told of another one.
+    // Yew would replace a hook set through `std` when it starts.
     yew::set_custom_panic_hook(Box::new(|info| {
         let words = info.to_string();
         failed::note();
@@ -21,24 +21,27 @@ pub fn watch_for_panics() {
     }));
 }
 
-/// Shows the failure over the page, in plain DOM: the page's own components are gone.
+/// Shows the panic message over the page. Uses the plain DOM, since Yew no longer works.
 fn show(words: &str) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or(JsValue::UNDEFINED)?;
     if document.get_element_by_id("failure").is_some() {
         return Ok(());
     }
+
     let element = |name: &str, class: &str, text: &str| -> Result<web_sys::Element, JsValue> {
         let element = document.create_element(name)?;
         element.set_class_name(class);
         element.set_text_content(Some(text));
         Ok(element)
     };
+
     let cover = element("div", "failure", "")?;
     cover.set_id("failure");
     cover.set_attribute("role", "alert")?;
     let inner = element("div", "failure-inner", "")?;
     inner.append_child(&*element("h2", "", &say!("run-failure").to_string())?)?;
     inner.append_child(&*element("p", "", &say!("run-failure-about").to_string())?)?;
+
     if let Some(json) = kept::document_json() {
         let blob = files::blob(&Array::of1(&json.into()), "application/json")?;
         let link = element("a", "button primary", &say!("run-save").to_string())?;
@@ -46,10 +49,12 @@ fn show(words: &str) -> Result<(), JsValue> {
         link.set_attribute("download", "run.wavetank.json")?;
         inner.append_child(&link)?;
     }
+
     let again = element("a", "button", &say!("run-reload").to_string())?;
     again.set_attribute("href", "")?;
     inner.append_child(&again)?;
     inner.append_child(&*element("pre", "failure-words", words)?)?;
+
     cover.append_child(&inner)?;
     document.body().ok_or(JsValue::UNDEFINED)?.append_child(&cover)?;
     Ok(())

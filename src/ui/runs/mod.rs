@@ -1,5 +1,4 @@
-//! Where runs come from and where they stay: beginning them, the page's address, keeping them in the browser, and what
-//! is left of one when the page has failed. No component.
+//! Starts runs, reads them from the URL, saves them in the browser, and recovers them after a panic.
 
 pub mod address;
 pub mod begin;

@@ -1,4 +1,5 @@
-//! What a run is set up with, as people write it: in the page's address, in forms. Nothing here knows a browser.
+//! The state that URLs and setup forms describe: the open screen, and a run's setup and options. Needs no
+//! browser.
 
 pub mod options;
 pub mod screen;

@@ -1,17 +1,17 @@
-//! Options as the address and the fields of the page have them, and the presets. [`rows`] lists the options; address, setup and
-//! options panel are drawn from that list. Nothing here knows a browser.
+//! Presets of the simulator's options, including those that imitate real systems. The URL, the setup form and
+//! the options panel are all built from the option list [`rows`].
 
 use crate::i18n::{Said, say};
 use crate::raft::{Backtracking, ReadMode, TimerRange};
 pub use crate::sim::options::{Field, GROUPS, Row, rows, short};
 use crate::sim::{Bootstrap, Options};
 
-/// A group's name for people.
+/// Returns the label of a group of options.
 pub fn group(name: &str) -> Said {
     say!("panel-options-group", group = name)
 }
 
-/// What one can begin with, as in the address.
+/// The names of the presets, as in `?preset=`.
 pub const PRESETS: [&str; 14] = [
     "paper",
     "raftscope",
@@ -29,12 +29,13 @@ pub const PRESETS: [&str; 14] = [
     "little_raft",
 ];
 
-/// What a value is called that has a name.
+/// Returns the label of one value of a multiple-choice option.
 pub fn choice_label(name: &str) -> Said {
     say!("option-choice", name)
 }
 
-/// The options of a preset. What adds to the protocol leaves the timings and the network as they are.
+/// Returns a preset's options. Presets that only switch protocol extensions keep the timings and the network
+/// of `now`.
 #[must_use]
 pub fn preset(name: &str, now: &Options) -> Option<Options> {
     match name {
@@ -62,8 +63,8 @@ pub fn preset(name: &str, now: &Options) -> Option<Options> {
     }
 }
 
-/// The options of a system of that name, each beside what systems have in common. `docs/systems.md` has their versions and
-/// sources, and what is different from ours all the same.
+/// Returns the options that imitate a real system. `docs/systems.md` lists versions, sources and remaining
+/// differences.
 fn as_in(system: &str, common: Options) -> Option<Options> {
     let ms = |min: u64, max: u64| TimerRange { min_us: min * 1000, max_us: max * 1000 };
     // Many systems have neither of these by default.
@@ -77,7 +78,7 @@ fn as_in(system: &str, common: Options) -> Option<Options> {
             bootstrap: Bootstrap::Configuration,
             ..common
         },
-        // It counts in ticks: these have 100 ms.
+        // raft-rs counts in ticks, taken here as 100 ms.
         "raft-rs" => Options {
             election: ms(2000, 3900),
             heartbeat_us: 200_000,
@@ -140,7 +141,7 @@ fn as_in(system: &str, common: Options) -> Option<Options> {
     })
 }
 
-/// What most systems have in common.
+/// Returns the options that most real systems share.
 fn as_systems_do(now: &Options) -> Options {
     Options {
         election: TimerRange { min_us: 1_000_000, max_us: 2_000_000 },
@@ -219,7 +220,7 @@ mod tests {
             row.set(&mut copy, &row.get(&other)).unwrap();
         }
         assert_eq!(copy, other);
-        // An option that is added and forgotten in the table would not survive. The link is one field with four parts.
+        // Catch an option that is missing from the table. `link` is one field but four rows.
         let fields = format!("{other:#?}");
         let is_field =
             |line: &&str| line.strip_prefix("    ").is_some_and(|line| line.starts_with(char::is_lowercase));

@@ -1,4 +1,4 @@
-//! Which screen is open, and its address.
+//! The page's routes: converts between the open screen and its URL.
 
 use super::url;
 
@@ -14,11 +14,11 @@ pub enum Screen {
     Lesson(LessonLink),
     /// *Write your own*, with the code of a link or else the learner's.
     Write(Option<CodeLink>),
-    /// Grading, above the map of the course.
+    /// The grading dialog, over the map of the course.
     Teach,
-    /// Logs and histories of other systems, above Explore.
+    /// The dialog for other systems' logs and histories, over Explore.
     Import,
-    /// An experiment, with its address after the `?`.
+    /// An experiment, with the URL query that describes it.
     Measure(String),
 }
 
@@ -45,7 +45,7 @@ impl LessonLink {
 }
 
 impl Screen {
-    /// Reads an address from its `?` on. The bare address of a teacher's course shows its map.
+    /// Parses a URL's query and fragment. On a teacher's course site, an empty one opens the course map.
     pub fn parse(address: &str, is_course_site: bool) -> Screen {
         let (query, hash) = address.split_at(address.find('#').unwrap_or(address.len()));
         let find = |key: &str| {
@@ -54,6 +54,7 @@ impl Screen {
         };
         let has_link =
             |letter: u8| matches!(hash.as_bytes(), [_, first, b'0'..=b'9', ..] if *first == letter);
+
         if let Some(language) = find("write") {
             Screen::Write(has_link(b'c').then(|| CodeLink { language: language.into(), hash: hash.into() }))
         } else if has_link(b'l') {
@@ -77,7 +78,7 @@ impl Screen {
         }
     }
 
-    /// The address from its `?` on.
+    /// Returns the screen's URL query and fragment.
     pub fn address(&self, is_course_site: bool) -> String {
         match self {
             Screen::Explore => if is_course_site { "?explore" } else { "" }.into(),

@@ -1,5 +1,5 @@
-//! A setup in the page's address, such as `?servers=5&seed=7&election=150-300&heartbeat=50`. Times are
-//! in milliseconds, chances in percent. Nothing here knows a browser.
+//! Parses and prints a run's setup as a URL query, such as `?servers=5&seed=7&election=150-300&heartbeat=50`.
+//! Times are in milliseconds, and probabilities in percent.
 
 use crate::i18n::{self, say};
 use crate::raft::{Rule, Rules};
@@ -9,48 +9,47 @@ use crate::ui::setup::options::{self, short};
 use crate::ui::words::clip;
 use std::fmt::Write as _;
 
-/// What an address asks for.
+/// The parsed parameters of the page's URL.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wanted {
-    /// The setup; what could not be read has its default.
+    /// The run's setup. Invalid parameters keep their defaults.
     pub setup: Setup,
-    /// What is there at the start.
+    /// The cluster's initial state.
     pub start: Start,
-    /// What is to be done at once, by the names of acts: `do=diagram`, `do=crash+S1`.
+    /// The page commands to run at startup: `do=diagram`, `do=crash+S1`.
     pub acts: Vec<String>,
-    /// What is to be shown, by the name of an example or a rule, and after how many of its steps: `show=figure-8&step=3`.
+    /// The example or rule to show: `show=figure-8`.
     pub show: Option<String>,
-    /// The lesson that is to be opened, at that step: `lesson=votes&step=3`.
+    /// The lesson to open: `lesson=votes`.
     pub lesson: Option<String>,
-    /// See `show` and `lesson`.
+    /// The step at which the example or lesson opens: `step=3`.
     pub step: usize,
-    /// Whether the page stands inside another one: `embed`.
+    /// Whether the page is embedded in another one: `embed`.
     pub embed: bool,
     /// Whether the address named a seed.
     pub has_seed: bool,
-    /// What could not be read.
+    /// The parameters that were invalid.
     pub troubles: Vec<Trouble>,
 }
 
-/// Something that could not be read, and so is as it is by default.
+/// An invalid URL parameter, which was ignored.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trouble {
-    /// What it sets.
     pub name: String,
-    /// What stood there, or its beginning.
+    /// The given value, shortened if it is long.
     pub value: String,
-    /// Why it can't be that, in words without a full stop.
+    /// Why the value is invalid, as a clause without a full stop.
     pub why: String,
 }
 
-/// A sentence for whoever has opened the address.
+/// Formats the error as a message for the user.
 impl From<Trouble> for String {
     fn from(Trouble { name, value, why }: Trouble) -> String {
         say!("panel-address-trouble", name, value, why).into()
     }
 }
 
-/// Reads the part of an address after the `?` (with or without it). A seed that is not given is 1.
+/// Parses a URL query, with or without its `?`. The seed defaults to 1.
 #[must_use]
 pub fn parse(query: &str) -> Wanted {
     let mut wanted = Wanted {
@@ -64,6 +63,7 @@ pub fn parse(query: &str) -> Wanted {
         has_seed: false,
         troubles: Vec::new(),
     };
+
     let pairs: Vec<(String, String)> = query
         .trim_start_matches('?')
         .split('&')
@@ -71,11 +71,13 @@ pub fn parse(query: &str) -> Wanted {
         .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
         .map(|(name, value)| (decode(name), decode(value)))
         .collect();
-    // The parameters of an experiment are its own.
+
+    // An experiment parses its own parameters.
     if pairs.iter().any(|(name, _)| name == "measure") {
         return wanted;
     }
-    // A preset first: what else is given changes it, wherever it stands.
+
+    // Apply presets first, so that other parameters override them in any order.
     let (presets, rest): (Vec<_>, Vec<_>) = pairs.into_iter().partition(|(name, _)| name == "preset");
     for (name, value) in presets.into_iter().chain(rest) {
         let mut changed = wanted.clone();
@@ -140,7 +142,7 @@ fn take_other(wanted: &mut Wanted, name: &str, value: &str) -> Result<(), String
     Ok(())
 }
 
-/// The address of a setup, from the `?` on: servers and seed, and what is not as it is by default.
+/// Returns a setup's URL query: the servers, the seed, and every value that differs from its default.
 #[must_use]
 pub fn print(setup: &Setup, start: &Start) -> String {
     let Setup { servers, seed, options, rules_off } = setup;
@@ -151,10 +153,12 @@ pub fn print(setup: &Setup, start: &Start) -> String {
             let _ = write!(query, "&{name}={}", encode(&value));
         }
     };
+
     for row in options::rows() {
         let value = row.get(options);
         add(short(row.name), value != row.get(&default), value);
     }
+
     let off: Vec<&str> = rules_off.off().map(Rule::name).collect();
     add("off", !off.is_empty(), off.join(","));
     if let Some(text) = start.shorthand() {
@@ -163,7 +167,7 @@ pub fn print(setup: &Setup, start: &Start) -> String {
     query
 }
 
-/// The text that [`encode`] has written.
+/// Decodes a query value: percent escapes, and `+` for a space.
 #[must_use]
 pub fn decode(text: &str) -> String {
     let mut bytes = Vec::with_capacity(text.len());
@@ -179,7 +183,7 @@ pub fn decode(text: &str) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// A text as it can stand in an address.
+/// Encodes a query value: percent escapes, and `+` for a space.
 #[must_use]
 pub fn encode(text: &str) -> String {
     let mut encoded = String::new();

@@ -1,4 +1,4 @@
-//! State that outlives components and tells its subscribers when it changes. Nothing here needs a browser.
+//! Observable stores: values that outlive components and notify subscribers of changes.
 
 pub mod persisted;
 pub mod storage;
@@ -10,7 +10,7 @@ use std::rc::{Rc, Weak};
 /// Keeps a callback subscribed until it is dropped.
 pub type Subscriber = Rc<dyn Fn()>;
 
-/// The callbacks that wait for something to change.
+/// A list of callbacks to call on a change. It holds them weakly.
 pub struct Signal<F: ?Sized = dyn Fn()>(RefCell<Vec<Weak<F>>>);
 
 impl<F: ?Sized> Default for Signal<F> {
@@ -26,7 +26,7 @@ impl<F: ?Sized> Signal<F> {
         subscribers.push(Rc::downgrade(subscriber));
     }
 
-    /// No borrow is held while they are called, so they may subscribe others.
+    /// Returns a snapshot of the subscribers, so a callback may subscribe others while it runs.
     pub fn subscribers(&self) -> impl Iterator<Item = Rc<F>> {
         self.0.borrow().clone().into_iter().filter_map(|subscriber| subscriber.upgrade())
     }
@@ -44,7 +44,7 @@ pub struct Observed<T> {
     pub changed: Signal,
 }
 
-/// A shared handle on such a value.
+/// A shared handle on an observable value.
 pub type StoreRef<T> = Rc<Observed<T>>;
 
 impl<T> Observed<T> {
@@ -69,7 +69,8 @@ impl<T> Observed<T> {
 pub struct StoreMap(RefCell<Vec<(Rc<dyn Any>, Subscriber)>>);
 
 impl StoreMap {
-    /// `create` also returns a subscriber, which lives as long as the store.
+    /// Returns the store of type `T`, creating it if needed. The subscriber that `create` returns lives as
+    /// long as the store.
     pub fn get_or_create<T: 'static>(
         &self,
         create: impl FnOnce() -> (StoreRef<T>, Subscriber),

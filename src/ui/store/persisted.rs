@@ -1,8 +1,9 @@
-//! A user's work in the storage, which other tabs change too, and which a later version may have written.
+//! Keeps a value in sync with the browser's storage, which other tabs also change and a later version may
+//! have written.
 
 use super::storage::KeyStorage;
 
-/// How a value is stored.
+/// A value that can be stored as text under a fixed key.
 pub trait StoredValue: Default {
     const KEY: &'static str;
     fn parse(text: &str) -> Option<Self>;
@@ -18,9 +19,10 @@ pub struct Persisted<T> {
     value: T,
     /// The text that was last read or written.
     seen: Option<String>,
-    /// They are applied again to whatever another tab stores.
+    /// Edits that are not stored yet. They are applied again on top of whatever another tab stores.
     pending: Vec<PendingEdit<T>>,
-    /// The text under the key can't be read. It stays as it is, and this value is stored beside it.
+    /// Whether the text under the main key is unreadable. That text is left untouched, and a second key is
+    /// used.
     pub is_beside: bool,
 }
 
@@ -44,7 +46,7 @@ impl<T: StoredValue> Persisted<T> {
         format!("{}{}", T::KEY, if self.is_beside { "-beside" } else { "" })
     }
 
-    /// Takes what other tabs have stored.
+    /// Loads the changes of other tabs.
     pub fn refresh(&mut self) {
         let stored = self.storage.get(&self.key());
         if stored == self.seen {

@@ -1,8 +1,8 @@
-//! Texts that are stored under keys, and shared with other tabs.
+//! Key-value storage for text, with a separate namespace for each student.
 
 use std::rc::Rc;
 
-/// The browser's storage, or a test's.
+/// The browser's storage, or an in-memory one in tests.
 pub trait StorageBackend {
     fn get(&self, key: &str) -> Option<String>;
     /// Returns whether the value was stored.
@@ -11,7 +11,7 @@ pub trait StorageBackend {
     fn persist(&self) {}
 }
 
-/// The keys of one student, or those that all share.
+/// The part of a storage that belongs to one student, or the part that all share.
 #[derive(Clone)]
 pub struct KeyStorage {
     backend: Rc<dyn StorageBackend>,
@@ -23,7 +23,8 @@ impl KeyStorage {
         KeyStorage { backend, prefix: String::new() }
     }
 
-    /// The keys of student 0 have no prefix, as in the releases that knew one student.
+    /// Returns a student's namespace. Student 0 has no key prefix, for compatibility with single-student
+    /// releases.
     pub fn of_student(&self, student: usize) -> KeyStorage {
         let prefix = if student == 0 { String::new() } else { format!("student.{student}.") };
         KeyStorage { backend: Rc::clone(&self.backend), prefix }

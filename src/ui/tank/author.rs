@@ -1,10 +1,10 @@
-//! Tells what the page made from what the person made, so that the first never pushes out the second.
+//! Tracks which runs and branches the page generated, so that they never evict the user's own.
 
 use super::{RunAuthor, Tank};
 use crate::timeline::{BRANCHES_MAX, BranchId, Caption, Recording, RecordingError, SEMANTICS, Timeline};
 
 impl Tank {
-    /// If `open` opens another run, that run is this author's, with everything that `open` does in it.
+    /// Calls `open`. If it opens another run, that run is attributed to `author`, even if `open` acts in it.
     pub fn open_as<T>(&self, author: RunAuthor, open: impl FnOnce() -> T) -> T {
         let before = self.0.keeper.id();
         let result = open();
@@ -14,7 +14,7 @@ impl Tank {
         result
     }
 
-    /// The person has changed this branch.
+    /// Marks a branch and its run as the user's own.
     pub(super) fn claim_branch(&self, id: BranchId) {
         self.0.generated.borrow_mut().retain(|other| *other != id);
         self.0.keeper.set_author(RunAuthor::Person);
@@ -28,7 +28,8 @@ impl Tank {
             || generated.iter().any(|id| timeline.find_branch(*id).is_some() && timeline.delete(*id))
     }
 
-    /// Finds or adds the branch with this recording. If the person's branches leave no room, it opens as another run.
+    /// Finds or adds the branch with this recording. If the user's branches leave no room, opens it as a new
+    /// run.
     pub(super) fn add_generated_branch(
         &self,
         recording: Recording,

@@ -1,4 +1,4 @@
-//! Facts about the run's events that several panels need, as plain data.
+//! Looks up the run's events and their descriptions, for panels.
 
 use super::Tank;
 use crate::explain::{Scene, Sentence, sentence};
@@ -8,13 +8,13 @@ use crate::sim::{Event, EventId};
 use std::sync::Arc;
 
 impl Tank {
-    /// An event up to the moment, if the trace still has it.
+    /// Returns a past event, if the trace still holds it.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<Arc<Event>> {
         self.with(|run| run.event(id).cloned())
     }
 
-    /// An event of the trace in words.
+    /// Describes an event in a sentence.
     #[must_use]
     pub fn sentence(&self, event: &Event) -> Sentence {
         self.with(|run| sentence(event, Scene::of(run)))
@@ -26,7 +26,7 @@ impl Tank {
         self.with(|run| why(run, id))
     }
 
-    /// A question in words. They depend on the moment: why an entry is committed, or why it is not.
+    /// Returns a question's text, which depends on the moment: why an entry is committed, or why it is not.
     #[must_use]
     pub fn wording(&self, asked: Asked) -> Said {
         self.with(|run| asked.label(run))

@@ -1,20 +1,18 @@
-//! What is selected.
+//! The user's selection: the server, message or other item whose details are shown.
 
 use super::Tank;
 use crate::questions::Asked;
 use crate::raft::{Index, ServerId};
 use crate::sim::{ClientId, EventId, PacketName};
 
-/// What the details are about.
+/// An item that the details panel can describe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selected {
-    /// A server.
     Server(ServerId),
-    /// A client.
     Client(ClientId),
-    /// A message on its way.
+    /// A message in flight.
     Message(PacketName),
-    /// A link, both directions of it.
+    /// Both directions of the link between two servers.
     Link(ServerId, ServerId),
     /// An entry in a server's log.
     Entry(ServerId, Index),
@@ -22,18 +20,16 @@ pub enum Selected {
     Event(EventId),
     /// A question, with its answer.
     Question(Asked),
-    /// Who the cluster is made of.
+    /// The cluster's membership.
     Members,
 }
 
 impl Tank {
-    /// What the details are about.
     #[must_use]
     pub fn selected(&self) -> Option<Selected> {
         self.0.selected.get()
     }
 
-    /// Chooses what the details are about.
     pub fn select(&self, selected: Option<Selected>) {
         if self.0.selected.replace(selected) != selected {
             self.changed();

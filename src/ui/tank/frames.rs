@@ -1,4 +1,4 @@
-//! Time advances in frames. Subscribers are notified of changes at most once per frame.
+//! Advances virtual time in each animation frame, and notifies subscribers at most once per frame.
 
 use super::{Tank, Tone};
 use crate::i18n::say;
@@ -6,17 +6,17 @@ use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
 use crate::ui::store::Subscriber;
 use std::rc::Rc;
 
-/// The most events in one frame. What is left happens in the next: the picture slows down instead of
-/// stopping.
+/// The maximum number of events per frame. The rest wait, so a busy run slows down instead of freezing the
+/// page.
 const EVENTS_PER_FRAME: u64 = 3000;
-/// The most real time that one frame makes up for, after a hidden tab for instance.
+/// The maximum real time that one frame catches up on, for example after the tab was hidden.
 const FRAME_MS_MAX: f64 = 50.0;
 /// The least time between two renderings while messages are too fast to follow. Six changes a second are three flashes, the limit of
 /// WCAG 2.3.1.
 const CALM_MS: f64 = 170.0;
-/// From this many messages in flight on, the parts of the page take turns.
+/// With this many messages in flight, each frame repaints only one part of the page.
 const CROWD: usize = 50;
-/// The order of their turns, a frame each. At 60 frames a second, nothing waits longer than 100 ms.
+/// The order in which parts repaint, one per frame. At 60 frames a second, none waits longer than 100 ms.
 const TURNS: [Part; 6] = [Part::Messages, Part::Tape, Part::Messages, Part::Arcs, Part::Messages, Part::Text];
 
 /// A part of the page that changes as time passes.
@@ -24,7 +24,7 @@ const TURNS: [Part; 6] = [Part::Messages, Part::Tape, Part::Messages, Part::Arcs
 pub enum Part {
     /// The messages in flight.
     Messages,
-    /// The term tape.
+    /// The bar that shows the history of terms.
     Tape,
     /// The arcs of timers and writes.
     Arcs,
@@ -32,14 +32,14 @@ pub enum Part {
     Text,
 }
 
-/// The moment of a frame.
+/// The timing of one animation frame, as passed to painters.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Moment {
     /// The virtual time of the picture, in microseconds, with fractions.
     pub view_us: f64,
     /// Real milliseconds since the frame before, at most `FRAME_MS_MAX`.
     pub passed_ms: f64,
-    /// In a crowd of messages, the one part that is brought up to date. All of them together would make a long frame.
+    /// With many messages in flight, the only part to repaint. Repainting all would make the frame too slow.
     pub turn: Option<Part>,
 }
 
@@ -52,7 +52,7 @@ impl Moment {
 }
 
 impl Tank {
-    /// Calls back when something changed that may show: events, selection, speed. At most once a frame.
+    /// Calls `callback` when events, the selection or the speed have changed, at most once per frame.
     #[must_use]
     pub fn subscribe(&self, callback: impl Fn() + 'static) -> Subscriber {
         let subscriber: Subscriber = Rc::new(callback);
@@ -60,7 +60,7 @@ impl Tank {
         subscriber
     }
 
-    /// Calls back in every frame in which time goes by or something changed, to move what moves.
+    /// Calls `painter` in every frame in which time advances or something has changed.
     #[must_use]
     pub fn on_frame(&self, painter: impl Fn(Moment) + 'static) -> Rc<dyn Fn(Moment)> {
         let painter: Rc<dyn Fn(Moment)> = Rc::new(painter);
@@ -87,7 +87,7 @@ impl Tank {
         }
     }
 
-    /// One frame. Whether another one should follow by itself.
+    /// Runs one animation frame. Returns whether another one is needed.
     pub(super) fn frame(&self, passed_ms: f64) -> bool {
         let passed_ms = passed_ms.clamp(0.0, FRAME_MS_MAX);
         self.advance_animation(passed_ms);
@@ -96,6 +96,7 @@ impl Tank {
         } else if self.is_playing() && !self.0.hidden.get() {
             self.advance(passed_ms);
         }
+
         let revision = self.revision();
         let moment = Moment { passed_ms, turn: self.next_turn(), ..self.moment() };
         let since_ms = self.0.since_told_ms.get() + passed_ms;
@@ -106,21 +107,23 @@ impl Tank {
             self.0.since_told_ms.set(0.0);
             self.0.subscribers.notify();
         }
+
         let moment = Moment { view_us: self.shown_us(), ..moment };
         self.0.painters.subscribers().for_each(|paint| paint(moment));
+
         self.is_playing() && !self.0.hidden.get()
             || self.0.sought.get().is_some()
             || self.is_animating()
             || self.0.told.get() != self.revision()
     }
 
-    /// The moment that is shown, for painting between two frames.
+    /// Returns a frame for the displayed time, for painting outside the frame loop.
     #[must_use]
     pub fn moment(&self) -> Moment {
         Moment { view_us: self.shown_us(), passed_ms: 0.0, turn: None }
     }
 
-    /// Whether a crowd of messages is moving across the stage.
+    /// Whether so many messages are in flight that parts of the page take turns to repaint.
     #[must_use]
     pub fn is_crowded(&self) -> bool {
         self.is_playing() && !self.is_flow() && self.with(|run| run.world().network().flying()) >= CROWD
@@ -139,6 +142,7 @@ impl Tank {
         if self.move_start().is_some() && !self.is_manual() {
             self.reset_animation(None);
         }
+
         let speed = self.with(|run| self.frame_speed(run.world()));
         let target_us = self.view_us() + passed_ms * 1000.0 * speed;
         let (events, now_us, full) = {
@@ -149,13 +153,15 @@ impl Tank {
             let full = world.now_us() >= RUN_US_MAX || world.events() >= EVENTS_MAX;
             (world.events() - before, world.now_us(), full)
         };
-        // Between events the picture has fractions of a microsecond, for the slowest speeds.
+
+        // Keep fractions of a microsecond, or the slowest speeds would not be smooth.
         let close = (target_us - now_us as f64).abs() < 1.0;
         self.0.view_us.set(if close { target_us } else { now_us as f64 });
         self.passed();
         if events > 0 {
             self.0.revision.set(self.revision() + 1);
         }
+
         self.stop_if_struck();
         if self.is_told() {
             self.pause();

@@ -1,4 +1,4 @@
-//! Keeping a run is somebody else's: the tank tells what becomes of it, and asks little.
+//! The interface through which the run store saves its run.
 
 use crate::sim::Action;
 use crate::timeline::{Document, Stamp};
@@ -6,7 +6,7 @@ use crate::timeline::{Document, Stamp};
 /// Who made a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RunAuthor {
-    /// An example, a judge's run or a new run, until the person changes it.
+    /// An example, a judge's run or a new run, until the user changes it.
     #[default]
     Page,
     Person,
@@ -22,37 +22,38 @@ impl RunAuthor {
     }
 }
 
-/// Keeps the run that is shown, as it goes. By default it keeps nothing.
+/// Saves the open run continuously. The default methods save nothing.
 pub trait Keeper {
-    /// Another run is shown from now on.
+    /// Called when another run is opened.
     fn begin(&self, _document: &Document) {}
-    /// The same run has other branches from now on, or shows another one. Comes before what is then done in it.
+    /// Called when the branches change or another one is opened, before any action in it.
     fn change(&self, _document: &Document) {}
-    /// Something is about to be done in the run.
+    /// Called before an action is applied.
     fn note(&self, _when: Stamp, _action: &Action) {}
-    /// This moment of the run is shown.
+    /// Called when the displayed moment changes.
     fn passed(&self, _at: Stamp, _events: u64) {}
-    /// The branch that is shown is of an earlier meaning, or not.
+    /// Sets whether the open branch was recorded by an earlier version of the simulator, and must not be
+    /// overwritten.
     fn protect(&self, _earlier: bool) {}
-    /// Whether the branch that is shown is of an earlier meaning, and neither taken over nor in a copy.
+    /// Whether the saved run must not be overwritten, because it may replay differently in this version.
     fn is_protected(&self) -> bool {
         false
     }
-    /// The branch that is shown runs as it did where it was made.
+    /// Ends the protection, once the branch is known to replay as recorded.
     fn take_over(&self) {}
-    /// If the run is protected: it stays as it is, and what is done from now on is done in a copy.
+    /// If the run is protected, leaves it as it is and continues in a copy.
     fn go_on_in_copy(&self) {}
-    /// The name by which it keeps the run that is shown.
+    /// Returns the id under which the open run is saved, or an empty string if it is not.
     fn id(&self) -> String {
         String::new()
     }
-    /// The run that is shown next is one that was shown before, under this name.
+    /// Announces that the next run to open was open before, under this id.
     fn again(&self, _id: &str) {}
-    /// Says who made the run that is shown.
+    /// Records who made the open run.
     fn set_author(&self, _: RunAuthor) {}
 }
 
-/// For runs that are not kept.
+/// Saves nothing. Lessons and tests use it.
 pub struct NoKeeper;
 
 impl Keeper for NoKeeper {}

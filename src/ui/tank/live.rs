@@ -1,4 +1,4 @@
-//! A run whose guests are still running (`timeline/live.rs`).
+//! Live runs: a learner's servers (guests) are still running in the sandbox, and extend the run as it plays.
 
 use super::{RunAuthor, Tank};
 use crate::i18n::Said;
@@ -7,10 +7,8 @@ use crate::timeline::Timeline;
 use wavetank_guest::watch::Watched;
 
 impl Tank {
-    /// Shows the beginning of a run that goes on as its guests answer.
-    ///
-    /// # Errors
-    /// When the recording makes no run; what was running goes on.
+    /// Opens a live run with its guests' first steps. If the recording is invalid, the current run stays
+    /// open.
     pub fn begin_live(&self, watched: &Watched) -> Result<(), String> {
         let mut timeline = Timeline::of(&watched.recording).map_err(|why| why.to_string())?;
         timeline.set_live(true);
@@ -21,16 +19,13 @@ impl Tank {
         Ok(())
     }
 
-    /// Nobody answers for the guests any more.
+    /// Marks the run as no longer live, because its guests have stopped.
     pub fn end_live(&self) {
         self.0.timeline.borrow_mut().set_live(false);
         self.changed();
     }
 
-    /// Takes what the guests did in the branch that is shown.
-    ///
-    /// # Errors
-    /// When that contradicts what they did before.
+    /// Adds the guests' new steps to the open branch. Fails if they contradict earlier steps.
     pub fn take_answers(&self, watched: Watched) -> Result<(), Said> {
         self.0.printed.replace(watched.printed);
         self.0.timeline.borrow_mut().take_answers(watched.recording.start, watched.events)?;

@@ -1,4 +1,4 @@
-//! To go back and forth: to another moment, another branch, another run.
+//! Navigation: seeking in time, switching branches, and returning to earlier runs.
 
 use super::{Tank, Tone};
 use crate::explain::{self, Scene, sentence};
@@ -11,28 +11,28 @@ use crate::timeline::{
 use crate::ui::browser::clock::now_ms;
 use crate::ui::words::clip;
 
-/// So much real time of a frame goes into seeking, in milliseconds.
+/// The time budget for seeking in one frame, in real milliseconds.
 const SEEK_MS: f64 = 12.0;
 /// How many events one slice of a seek covers.
 const SLICE: u64 = 1000;
-/// The most events in which a landmark is looked for.
+/// The maximum number of events searched for the next commit, leader or other landmark.
 const LANDMARK_EVENTS: u64 = 20_000;
-/// How many things can be gone back to.
+/// The maximum length of the back history.
 const EARLIER_MAX: usize = 12;
-/// The longest name that a branch gets by itself, in characters.
+/// The maximum length of a generated branch name, in characters.
 const NAME_MAX: usize = 60;
 
-/// What was looked at before.
+/// A branch or run that was open before, and to which the user can return.
 pub enum Earlier {
-    /// A branch of the run that is looked at.
+    /// A branch of the open run.
     Branch(BranchId),
-    /// Another run, and what it is called among the kept ones.
+    /// Another run, with its id among the saved runs.
     Document(String, Box<Document>),
 }
 
-// Another moment.
+// Seeking in time.
 impl Tank {
-    /// Stops time and goes to a moment of the branch; over several frames, if it is far.
+    /// Pauses, and seeks to a moment of the branch. A long seek is spread over several frames.
     pub fn seek(&self, to: Target) {
         self.0.playing.set(false);
         self.0.sought.set(Some((to, false)));
@@ -40,8 +40,8 @@ impl Tank {
         self.go_on_seeking();
     }
 
-    /// The same in a branch that was just opened. One of an earlier meaning is done to its end first, so that
-    /// it is known whether it runs as it did.
+    /// Seeks in a newly opened branch. One from an earlier version is first replayed to its end, to find out
+    /// whether it diverges.
     fn seek_at_first(&self, to: Target, plays: bool) {
         let open = self.look(|timeline| timeline.branch().standing() == Standing::Open);
         self.0.sought.set(Some((if open { Target::End } else { to }, plays)));
@@ -49,14 +49,16 @@ impl Tank {
         self.go_on_seeking();
     }
 
-    /// Goes on seeking for a part of a frame.
+    /// Continues the pending seek, within one frame's time budget.
     pub(super) fn go_on_seeking(&self) {
         let Some((target, plays)) = self.0.sought.get() else { return };
+
         let until_ms = now_ms() + SEEK_MS;
         let mut found = false;
         while !found && now_ms() < until_ms && !self.is_full() {
             found = self.0.timeline.borrow_mut().seek(target, SLICE);
         }
+
         if self.is_full() && !found {
             self.0.sought.set(None);
             self.notify(Tone::Trouble, say!("run-moment-too-far", most = EVENTS_MAX));
@@ -68,20 +70,20 @@ impl Tank {
         self.moved();
     }
 
-    /// Whether there are as many events as there can be.
+    /// Whether the run has reached the limit on events.
     fn is_full(&self) -> bool {
         self.with(|run| run.world().events() >= EVENTS_MAX)
     }
 
-    /// Finds at once what is still sought.
+    /// Completes the pending seek without waiting for more frames.
     pub fn find_now(&self) {
         while self.0.sought.get().is_some() {
             self.go_on_seeking();
         }
     }
 
-    /// Says so if the run does not replay as it did where it was written down. One of an earlier meaning stays
-    /// in the list as it is, unless it does.
+    /// Warns once if the run replays differently from its stored digests. A saved run from an earlier version
+    /// stays protected unless it replays identically.
     pub(super) fn compare_with_its_file(&self) {
         let standing = self.look(|timeline| timeline.branch().standing());
         match standing {
@@ -89,6 +91,7 @@ impl Tank {
             Standing::GoneOn => self.0.keeper.go_on_in_copy(),
             _ => {}
         }
+
         if self.0.warned.get().is_some() {
             return;
         }
@@ -102,24 +105,24 @@ impl Tank {
         }
     }
 
-    /// Goes on with the branch by this page's meaning.
+    /// Continues the branch under this version's semantics.
     pub fn go_on_here(&self) {
         self.0.timeline.borrow_mut().go_on_here();
         self.changed();
     }
 
-    /// The moment is another one.
+    /// Updates the view after a jump in time.
     fn moved(&self) {
         self.reset_animation(None);
         self.compare_with_its_file();
         self.0.view_us.set(self.now_us() as f64);
-        // What lies ahead again may stop the run again.
+        // After seeking backwards, later violations should pause the run again.
         self.0.heeded.set(self.0.heeded.get().min(self.with(|run| run.violations().len())));
         self.passed();
         self.changed();
     }
 
-    /// Stops time and goes to the next landmark, or back to the one before.
+    /// Pauses, and jumps to the next or previous landmark, such as a commit or a new leader.
     pub fn go_to(&self, what: Landmark, forward: bool) {
         self.find_now();
         self.0.playing.set(false);
@@ -127,6 +130,7 @@ impl Tank {
         self.0.heeded.set(self.with(|run| run.violations().len()));
         self.moved();
         self.reset_animation(self.with(|run| run.world().events().checked_sub(1)));
+
         if !found {
             let what = match what {
                 Landmark::Event => "event",
@@ -143,8 +147,8 @@ impl Tank {
         }
     }
 
-    /// Goes back to right before the last action. The action stays in what follows: to act now begins a
-    /// branch. Where nothing was done yet, that is the run before this one.
+    /// Seeks to just before the last action, which stays in the branch. In a run without actions, returns to
+    /// the previous run.
     pub fn undo_action(&self) {
         self.find_now();
         let before = self.look(|timeline| timeline.before_last_action());
@@ -161,7 +165,7 @@ impl Tank {
     }
 }
 
-// Another branch.
+// Branches.
 impl Tank {
     /// Starts a branch at this moment without acting. What came later stays in the original.
     pub fn fork(&self) {
@@ -175,7 +179,7 @@ impl Tank {
         self.end_playback();
     }
 
-    /// Somebody has acted in the past.
+    /// Names a new branch after its first action, and notifies the user.
     pub(super) fn branched(&self) {
         let name = self.look(|timeline| {
             let run = timeline.run();
@@ -192,6 +196,7 @@ impl Tank {
             };
             Some(format!("{} · {when}", clip(short, NAME_MAX)))
         });
+
         let mut timeline = self.0.timeline.borrow_mut();
         let id = timeline.branch().id();
         if let Some(name) = name {
@@ -201,6 +206,7 @@ impl Tank {
         let full = timeline.branches().count() >= BRANCHES_MAX;
         let from = origin.and_then(|id| timeline.find_branch(id)).map(|branch| branch.name().to_owned());
         drop(timeline);
+
         if let Some(parent) = origin {
             self.push_earlier(Earlier::Branch(parent));
         }
@@ -211,33 +217,34 @@ impl Tank {
         }
     }
 
-    /// Looks at another branch, where it was looked at last.
+    /// Opens another branch, at the moment where it was left.
     pub fn switch(&self, id: BranchId) {
         let before = self.look(|timeline| timeline.branch().id());
         if before == id || !self.0.timeline.borrow_mut().switch(id) {
             return;
         }
+
         self.push_earlier(Earlier::Branch(before));
         self.show();
+
         let (at, own) =
             self.look(|timeline| (timeline.left_at(id), timeline.recording().semantics == SEMANTICS));
         self.0.keeper.protect(!own);
         if own {
             self.note_branches();
         }
+
         self.0.playing.set(false);
         self.seek_at_first(at, false);
     }
 
-    /// Names a branch.
     pub fn rename_branch(&self, id: BranchId, name: &str) {
         self.0.timeline.borrow_mut().rename(id, name);
         self.claim_branch(id);
         self.note_branches();
     }
 
-    /// Deletes a branch. The one that is looked at is left for the one that it comes from, or another.
-    /// The only branch stays.
+    /// Deletes a branch, unless it is the only one. If it is open, its parent or another branch opens first.
     pub fn delete_branch(&self, id: BranchId) {
         let other = self.look(|timeline| {
             let branch = timeline.find_branch(id)?;
@@ -245,10 +252,12 @@ impl Tank {
             timeline.parent(branch).or(other)
         });
         let Some(other) = other else { return };
+
         self.0.keeper.go_on_in_copy();
         if self.look(|timeline| timeline.branch().id()) == id {
             self.switch(other);
         }
+
         self.0.timeline.borrow_mut().delete(id);
         self.0
             .earlier
@@ -265,9 +274,9 @@ impl Tank {
     }
 }
 
-// Another run.
+// Opening other runs.
 impl Tank {
-    /// The run with all its branches as data.
+    /// Returns the run with all its branches, in the form used for files and links.
     #[must_use]
     pub fn document(&self) -> Document {
         let mut document = self.look(Timeline::document);
@@ -275,10 +284,7 @@ impl Tank {
         document
     }
 
-    /// Shows another run, at the moment at which it wants to be opened. The one before can be gone back to.
-    ///
-    /// # Errors
-    /// When it makes no run; what was running goes on.
+    /// Opens a document at its stored position. If it is invalid, the current run stays open.
     pub fn open_document(&self, document: &Document) -> Result<(), RecordingError> {
         self.put(Timeline::open(document)?);
         self.0.playing.set(false);
@@ -288,7 +294,6 @@ impl Tank {
         Ok(())
     }
 
-    /// Names the run.
     pub fn set_name(&self, name: &str) {
         self.0.timeline.borrow_mut().set_name(name);
         self.note_branches();
@@ -300,7 +305,7 @@ impl Tank {
         earlier.truncate(EARLIER_MAX);
     }
 
-    /// What one would go back to, if there is anything: whether it is a branch of this run, and what it is called.
+    /// Describes where [`Tank::go_back`] leads: whether it is a branch of this run, and its name.
     #[must_use]
     pub fn earlier(&self) -> Option<(bool, String)> {
         match self.0.earlier.borrow().front()? {
@@ -315,7 +320,7 @@ impl Tank {
         }
     }
 
-    /// Shows again what was looked at then.
+    /// Reopens an entry of the back history.
     fn return_to(&self, earlier: Earlier) {
         match earlier {
             Earlier::Branch(id) => self.switch(id),
@@ -328,12 +333,13 @@ impl Tank {
         }
     }
 
-    /// Goes back to what was looked at before. What is looked at now becomes the last of those.
+    /// Returns to the previous branch or run. The current one moves to the end of the back history.
     pub fn go_back(&self) {
         let Some(earlier) = self.0.earlier.borrow_mut().pop_front() else { return };
         let mut others = self.0.earlier.take();
         self.return_to(earlier);
-        // What was left just now goes to the end of the row; of another run there are no branches here.
+
+        // Append the entry that was just left. If the run has changed, drop the old run's branches.
         let mut left = self.0.earlier.take();
         if matches!(left.front(), Some(Earlier::Document(..))) {
             others.retain(|earlier| matches!(earlier, Earlier::Document(..)));

@@ -1,4 +1,5 @@
-//! Shows the cause of a change before the change. The run moves at once, and the picture follows through copies of it.
+//! Animates single steps, so that a cause appears before its effect. The run changes at once, and the picture
+//! catches up through copies of it.
 
 use super::Tank;
 use crate::sim::{Action, PacketName};
@@ -34,7 +35,7 @@ impl Movement {
 }
 
 struct AnimationPhase {
-    /// The run that is shown meanwhile.
+    /// The copy of the run that is shown during this phase.
     run: Run,
     movement: Movement,
 }
@@ -68,12 +69,14 @@ impl Animation {
         let actions = end.actions().get(run.actions().len()..).unwrap_or_default();
         let end_us = end.world().now_us() as f64;
         if end_us > view_us {
-            // Over several events, no single copy shows the way.
+            // Animate the wait only for a single event, since one copy cannot show the states between
+            // several.
             if end.world().events() == run.world().events() + 1 {
                 self.push(&run, Movement::Wait { from_us: view_us, to_us: end_us });
             }
             return;
         }
+
         for (done, stamped) in (1..).zip(actions).filter(|_| actions.len() <= ACTIONS_MAX) {
             match stamped.action {
                 Action::Deliver { message } => self.push(&run, Movement::Arrive(message)),
@@ -82,12 +85,14 @@ impl Animation {
                 }
                 _ => {}
             }
+
             let before = run.clone();
             if done == actions.len() {
                 run = end.clone();
             } else if run.act(stamped.action.clone()).is_ok() {
                 run.run_until(run.world().now_us());
             }
+
             let sent = list_new_messages(&before, &run);
             if !sent.is_empty() && run.world().is_manual() {
                 self.push(&run, Movement::Depart(sent));
@@ -109,14 +114,14 @@ impl Animation {
 }
 
 impl Tank {
-    /// Looks at the run as the picture shows it, which may lag behind for a second or so.
+    /// Calls `read` with the run as the picture shows it, which lags behind during an animation.
     pub fn with_shown<T>(&self, look: impl FnOnce(&Run) -> T) -> T {
         let animation = self.0.animation.borrow();
         let timeline = self.0.timeline.borrow();
         look(animation.phases.front().map_or_else(|| timeline.run(), |phase| &phase.run))
     }
 
-    /// What moves now, and how far it has come, from 0 to 1.
+    /// Returns the current movement and its eased progress, from 0 to 1.
     pub fn movement(&self) -> Option<(Movement, f64)> {
         let animation = self.0.animation.borrow();
         let movement = animation.phases.front()?.movement.clone();
@@ -136,7 +141,7 @@ impl Tank {
         }
     }
 
-    /// The first event of what was last done or stepped through. `None` once time has run on.
+    /// The first event of the user's last action or step. `None` once the run has played on.
     pub fn move_start(&self) -> Option<u64> {
         self.0.animation.borrow().move_start
     }
@@ -152,7 +157,8 @@ impl Tank {
         }
     }
 
-    /// Moves the run forward, and lets the picture follow. The first call of an input ends the animation before.
+    /// Calls `forward` to advance the run, and queues its animation. New user input cancels the previous
+    /// animation.
     pub(super) fn animate<T>(&self, forward: impl FnOnce() -> T) -> T {
         let mut animation = self.0.animation.take();
         if animation.calls == 0 || animation.calls >= ACTIONS_MAX {
@@ -160,11 +166,13 @@ impl Tank {
             animation = Animation { calls: animation.calls, move_start, ..Animation::default() };
         }
         animation.calls += 1;
+
         // Without frames nothing would end an animation, and a guest's step can't be done again in a copy.
         let is_seen = self.0.frames.borrow().is_some() && !self.0.hidden.get() && !reduced_motion();
         let stands_still = self.is_manual() || !self.is_playing();
         let is_wanted = is_seen && stands_still && animation.calls <= ACTIONS_MAX && !self.has_guests();
         let before = is_wanted.then(|| (self.with(Run::clone), self.view_us(), self.generation()));
+
         let result = forward();
         if let Some((run, view_us, _)) = before.filter(|(.., generation)| *generation == self.generation()) {
             self.with(|end| animation.plan(run, view_us, end));

@@ -1,4 +1,4 @@
-//! Sentences for the person. One shows at a time, and the others wait behind it.
+//! The queue of notices for the user. One is shown at a time.
 
 use super::Tank;
 use crate::i18n::Arg;
@@ -6,25 +6,21 @@ use crate::i18n::Arg;
 /// The most notices that are kept, so that a folder of bad files does not take a click for each.
 const NOTICES_MAX: usize = 8;
 
-/// How serious a notice is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// Good to know.
+    /// Information that disappears after a while.
     Note,
-    /// Written by the person who sent the run.
+    /// A note from whoever shared the link.
     Sender,
-    /// Something was not done.
+    /// An operation failed.
     Trouble,
 }
 
-/// A sentence for the person, until it is dismissed.
+/// A message for the user, shown until it is dismissed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
-    /// Tells notices apart.
     pub id: u64,
-    /// How serious.
     pub tone: Tone,
-    /// The sentence.
     pub text: Arg,
 }
 
@@ -58,7 +54,7 @@ impl Tank {
         self.0.notices.borrow().0.first().map(|(notice, _)| notice.clone())
     }
 
-    /// Says something to the person. The same sentence is said once.
+    /// Shows a notice. It replaces any queued notice with the same text.
     pub fn notify(&self, tone: Tone, text: impl Into<Arg>) {
         self.add_notice(tone, text.into());
     }
@@ -84,7 +80,7 @@ impl Tank {
         self.changed();
     }
 
-    /// Gives the notices to the run that takes this one's place on the screen. A sender's note stays with its run.
+    /// Moves the notices to the run that replaces this one on screen. A sender's note stays with its run.
     pub fn move_notices(&self, to: &Tank) {
         let moves = |(notice, _): &mut (Notice, bool)| self != to && notice.tone != Tone::Sender;
         let moved: Vec<_> = self.0.notices.borrow_mut().0.extract_if(.., moves).collect();

@@ -1,4 +1,4 @@
-//! The playback speed. Unless the person has set one, messages that matter move slowly and waits pass quickly.
+//! The playback speed. Unless the user has set one, significant messages move slowly and waits pass quickly.
 //!
 //! The automatic speed is a function of the world alone, and decides only how much virtual time a frame shows.
 
@@ -45,6 +45,7 @@ fn awaited_timeout_us(world: &World) -> u64 {
         let will_time_out = with_quorum.any(|server| !hears_leader(world, server));
         return if will_time_out { options.election.min_us } else { 0 };
     };
+
     // Heartbeats confirm a pending read, so they have to stay slow.
     if with_quorum.any(|server| !server.reads.is_empty()) {
         return 0;
@@ -52,6 +53,7 @@ fn awaited_timeout_us(world: &World) -> u64 {
     if world.clients().iter().any(|client| client.call.is_some()) {
         return options.client_timeout_us;
     }
+
     let lags = |server: &Server| {
         let id = server.node.id();
         let follows = leader.node.progress(id).is_some() && is_reachable(world, leader.node.id(), id);
@@ -87,7 +89,7 @@ impl Tank {
         self.0.chosen_speed.get().unwrap_or(SPEED_USUAL).max(self.playback_speed_min())
     }
 
-    /// Whether waits are fast-forwarded, which they are until the person sets a speed.
+    /// Whether waits are fast-forwarded, which they are until the user sets a speed.
     #[must_use]
     pub fn is_speed_automatic(&self) -> bool {
         self.0.chosen_speed.get().is_none()

@@ -1,30 +1,29 @@
-//! Where a server stands: which configuration is in sight, and what each server is in it.
+//! Chooses the cluster configuration to display, and finds each server's membership status in it.
 
 use crate::i18n::{Said, say};
 use crate::raft::Configuration;
 use crate::sim::{Server, World};
 
-/// What a server is in the configuration in sight.
+/// A server's status in a cluster configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// It votes.
     Voter,
-    /// During joint consensus it votes in the old configuration only.
+    /// Votes only in the old configuration of a joint consensus.
     Old,
-    /// During joint consensus it votes in the new configuration only.
+    /// Votes only in the new configuration of a joint consensus.
     New,
-    /// During joint consensus it votes in both.
+    /// Votes in both configurations of a joint consensus.
     Both,
-    /// It receives the log and has no vote.
+    /// Receives the log, but does not vote.
     Learner,
-    /// It belongs to no configuration.
+    /// Not a member.
     Outside,
-    /// It has lost its disk: nobody of its name comes back.
+    /// Has lost its disk, and never returns under this id.
     Retired,
 }
 
-/// The configuration that is shown: that of the leader of the latest term; without a leader, of the
-/// server that runs with the most up-to-date log. Who waits to be added knows of none.
+/// Returns the configuration of the latest leader, or else of the running server with the most up-to-date
+/// log. Servers that are waiting to be added have none, and rank last.
 pub fn in_sight(world: &World) -> Configuration {
     let rank = |server: &&Server| {
         let node = &server.node;
@@ -35,7 +34,6 @@ pub fn in_sight(world: &World) -> Configuration {
     world.servers().iter().max_by_key(rank).map(|server| *server.node.configuration()).unwrap_or_default()
 }
 
-/// What a server is in a configuration.
 pub fn place(configuration: &Configuration, server: &Server) -> Place {
     let id = server.node.id();
     match (configuration.outgoing.contains(id), configuration.voters.contains(id)) {
@@ -50,7 +48,7 @@ pub fn place(configuration: &Configuration, server: &Server) -> Place {
 }
 
 impl Place {
-    /// What it is, in words; nothing for an ordinary voter.
+    /// Returns the status as a label. `None` for an ordinary voter or a retired server.
     pub fn words(self) -> Option<Said> {
         let place = match self {
             Place::Old => "old",
@@ -58,14 +56,14 @@ impl Place {
             Place::Both => "both",
             Place::Learner => "learner",
             Place::Outside => "outside",
-            // That it is retired its state says.
+            // A retired server's role label already says so.
             Place::Voter | Place::Retired => return None,
         };
         Some(say!("stage-place", place))
     }
 }
 
-/// What decides now, in a sentence, while that is not simply a majority of all.
+/// Describes the two majorities that a joint configuration needs. `None` if it is not joint.
 pub fn joint_sentence(configuration: &Configuration) -> Option<String> {
     let (old, new) = (configuration.outgoing, configuration.voters);
     configuration.is_joint().then(|| say!("stage-joint", old, new).into())

@@ -1,5 +1,4 @@
-//! A branch that is told step by step while one looks on; and what becomes of the clock when a promise is
-//! broken.
+//! Walkthroughs, which show a branch as captioned steps, and pausing when a property is violated.
 
 use super::moments::Earlier;
 use super::{SPEED_MAX, Tank, Tone};
@@ -16,28 +15,28 @@ use crate::ui::words;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// How many of the servers' last steps are done again.
+/// How many steps before a violation are replayed.
 const LAST_STEPS: usize = 10;
-/// They are looked for among this many events.
+/// How many events before a violation are searched for those steps.
 const LAST_EVENTS: u64 = 20_000;
 /// The most steps of a recording that are shown one by one.
 const MARKS_MAX: usize = 300;
-/// Where time stands still, one step of a recording is shown for so long, in real milliseconds.
+/// How long each step of a manual-mode recording is shown, in real milliseconds.
 const STEP_MS: f64 = 900.0;
 
-/// A branch that is told: its captions are its steps. Branches that leave it go on with steps of their own, as the parts of a
-/// figure do that begin at the same state.
+/// A walkthrough in progress, whose steps are a branch's captions. Child branches add steps of their own,
+/// like the alternative endings of a figure.
 pub(super) struct Telling {
-    /// The branch, and those that are told after it.
+    /// The first branch, and then its children in the order in which they are shown.
     branches: Vec<BranchId>,
     title: Rc<str>,
-    /// It is told from this event on.
+    /// The event at which the walkthrough starts.
     from: u64,
-    /// For how long the step in sight was in sight, in real milliseconds.
+    /// How long the current step has been shown, in real milliseconds.
     shown_ms: f64,
-    /// The name by which an address opens it (`?show=`), if it is one of the page's own recordings.
+    /// The name for `?show=`, if this is a built-in example.
     example: Option<Rc<str>>,
-    /// It plays at least this fast.
+    /// The minimum playback speed.
     speed_min: f64,
 }
 
@@ -46,7 +45,7 @@ impl Telling {
         Telling { branches, title, from, shown_ms: 0.0, example: None, speed_min: 0.0 }
     }
 
-    /// Its steps with their branches: of those that are told later, only what is their own.
+    /// Lists the steps with their branches. A child branch contributes only the steps after its fork.
     fn steps<'a>(&self, timeline: &'a Timeline) -> impl Iterator<Item = (BranchId, &'a Caption)> {
         let branches = self.branches.iter().enumerate().filter_map(|(n, id)| {
             let branch = timeline.find_branch(*id)?;
@@ -69,35 +68,33 @@ impl Telling {
     }
 }
 
-/// What is shown of it.
+/// The state of a walkthrough, as panels show it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlaybackView {
-    /// What it is.
     pub title: Rc<str>,
-    /// Its steps.
     pub marks: Arc<Vec<Caption>>,
-    /// How many of them are done.
+    /// The number of completed steps.
     pub done: usize,
     /// Whether the recording has come to its end.
     pub over: bool,
-    /// The name by which an address opens it, if it is one of the page's own recordings.
+    /// The name for `?show=`, if this is a built-in example.
     pub example: Option<Rc<str>>,
 }
 
-// A promise is broken.
+// Violations.
 impl Tank {
-    /// Whether a promise was broken that the person has not let pass.
+    /// Whether the run has an undismissed violation, and is set to pause for one.
     pub(super) fn is_struck(&self, run: &Run) -> bool {
         self.0.stops.get() && run.violations().len() > self.0.heeded.get()
     }
 
-    /// The promises that were broken, and that the person has not let pass yet.
+    /// Returns the violations that the user has not dismissed.
     #[must_use]
     pub fn unheeded(&self) -> Vec<Violation> {
         self.with(|run| run.violations().iter().skip(self.0.heeded.get()).cloned().collect())
     }
 
-    /// Which servers make it so, and at which index.
+    /// Returns the servers and the log index of the first undismissed violation.
     #[must_use]
     pub fn accused(&self) -> Option<(ServerSet, Option<Index>)> {
         let first = self.0.heeded.get();
@@ -106,26 +103,25 @@ impl Tank {
         })
     }
 
-    /// Lets the broken promises pass: only another one stops the run again.
+    /// Dismisses the current violations, so that only a new one pauses the run.
     pub fn heed(&self) {
         self.0.heeded.set(self.with(|run| run.violations().len()));
         self.changed();
     }
 
-    /// Whether a broken promise stops the run.
+    /// Whether a violation pauses the run.
     #[must_use]
     pub fn stops(&self) -> bool {
         self.0.stops.get()
     }
 
-    /// Sets that, also for the next time.
+    /// Sets whether a violation pauses the run, and stores that preference.
     pub fn set_stops(&self, stops: bool) {
         prefs::write("stop", if stops { "on" } else { "off" });
         self.0.stops.set(stops);
         self.changed();
     }
 
-    /// Stops the clock if a promise was broken.
     pub(super) fn stop_if_struck(&self) {
         if self.with(|run| self.is_struck(run)) {
             self.pause();
@@ -133,9 +129,9 @@ impl Tank {
     }
 }
 
-// A branch is told.
+// Walkthroughs.
 impl Tank {
-    /// What is being told.
+    /// Returns the walkthrough of the open branch, if there is one.
     #[must_use]
     pub fn playback(&self) -> Option<PlaybackView> {
         let telling = self.0.telling.borrow();
@@ -150,14 +146,14 @@ impl Tank {
                 title: Rc::clone(&telling.title),
                 marks,
                 done: telling.done(timeline),
-                // The last step may be the end; beyond it, or without steps, the end is told.
+                // If the last step ends with the recording, its caption stays instead of the end message.
                 over: timeline.is_at_end() && branch.captions().last().is_none_or(|mark| mark.until < events),
                 example: telling.example.clone(),
             })
         })
     }
 
-    /// Plays what is being told at least this fast. The speed ends with the playback.
+    /// Sets a minimum speed, which lasts until the walkthrough ends.
     pub fn set_playback_speed_min(&self, speed: f64) {
         if let Some(telling) = &mut *self.0.telling.borrow_mut() {
             telling.speed_min = speed.min(SPEED_MAX);
@@ -169,16 +165,13 @@ impl Tank {
         self.0.telling.borrow().as_ref().map_or(0.0, |telling| telling.speed_min)
     }
 
-    /// Whether a branch was told to its end.
+    /// Whether a walkthrough has reached the end of its branch.
     pub(super) fn is_told(&self) -> bool {
         self.0.telling.borrow().is_some() && self.look(Timeline::is_at_end)
     }
 
-    /// Shows a recording from a moment on, paused, so that one can step through it: as a branch of its own,
-    /// or the one that has just this recording.
-    ///
-    /// # Errors
-    /// When the recording makes no run; what was running goes on.
+    /// Opens a recording as a walkthrough, paused at event `from`. It becomes a new branch, unless one has
+    /// this recording already. If it is invalid, the current run stays open.
     pub fn present(
         &self,
         recording: Recording,
@@ -189,12 +182,14 @@ impl Tank {
         self.0.keeper.go_on_in_copy();
         let title = title.into();
         let branch = self.add_generated_branch(recording, &title, marks)?;
+
         let before = self.look(|timeline| timeline.branch().id());
         self.pause();
         self.0.timeline.borrow_mut().switch(branch);
         if branch != before {
             self.push_earlier(Earlier::Branch(before));
         }
+
         self.show();
         self.note_branches();
         self.0.telling.replace(Some(Telling::of(vec![branch], title, from)));
@@ -202,7 +197,7 @@ impl Tank {
         Ok(())
     }
 
-    /// Tells the branch that is shown, if it has captions.
+    /// Starts a walkthrough of the open branch, if that has captions.
     pub(super) fn tell_if_told(&self) {
         let telling = self.look(|timeline| {
             let first = timeline.branch();
@@ -216,10 +211,8 @@ impl Tank {
         self.0.telling.replace(telling);
     }
 
-    /// Shows a recording from the moment at which so much has happened, with a step for each action that comes then.
-    ///
-    /// # Errors
-    /// When the recording makes no run.
+    /// Opens a recording as a walkthrough, with one step for each action after the first `events` events.
+    /// Fails if the recording is invalid.
     pub fn present_from(
         &self,
         recording: Recording,
@@ -229,25 +222,27 @@ impl Tank {
         let (mut run, mut script) = Script::begin(&recording)?;
         let mut marks: Vec<Caption> = Vec::new();
         while run.world().events() < events && script.step(&mut run, &mut |_, _| {}) {}
+
         while marks.len() < MARKS_MAX {
             let (before, known, mut acted) = (run.world().events(), run.violations().len(), None);
             if !script.step(&mut run, &mut |_, action| acted = Some(action.clone())) {
                 break;
             }
+
             let events = run.world().events();
             match (acted, marks.last_mut()) {
-                // What is only cleared away belongs to the step before.
+                // In manual mode, dropped messages and automatic events join the previous step.
                 (None | Some(Action::Drop { .. }), Some(mark)) if run.world().is_manual() => {
                     mark.until = events
                 }
-                // What time brings about is a step of its own, if it violates a property.
+                // An automatic event gets a step of its own if it violates a property.
                 (None, _) if run.violations().len() > known => {
                     let text = run.violations()[known].sentence.to_string();
                     marks.push(Caption { until: events, text });
                 }
                 (None, _) | (Some(Action::Manual { .. }), _) => {}
                 (Some(_), _) => {
-                    // What came of the action says more than the action.
+                    // Describe the action's effect, which says more than the action itself.
                     let event = run.event(EventId((events - 1).min(before + 1)));
                     let text = event.map(|event| words::sentence(sentence(event, Scene::of(&run)).text));
                     marks.push(Caption { until: events, text: text.unwrap_or_default() });
@@ -257,7 +252,7 @@ impl Tank {
         self.present(recording, title, marks, events)
     }
 
-    /// Marks what is told as one of the page's own examples, and shows the given step.
+    /// Marks the walkthrough as a built-in example, and shows the given step.
     pub fn name_example(&self, name: &str, steps: usize) {
         if let Some(telling) = &mut *self.0.telling.borrow_mut() {
             telling.example = Some(name.into());
@@ -265,10 +260,8 @@ impl Tank {
         self.show_step(steps);
     }
 
-    /// Tells the run that is shown step by step, if it is not told yet, and shows it after `steps` steps.
-    ///
-    /// # Errors
-    /// When the run can't be done again.
+    /// Starts a walkthrough of the open run if there is none, and skips `steps` steps. Fails if the run
+    /// cannot be replayed.
     pub fn tell_by_steps(&self, steps: usize) -> Result<(), RecordingError> {
         if self.playback().is_none() {
             let name = self.look(|timeline| timeline.document().name);
@@ -294,6 +287,7 @@ impl Tank {
             Some((branch, step.until))
         });
         let Some((branch, until)) = step else { return false };
+
         if self.look(|timeline| timeline.branch().id()) != branch {
             let telling = self.0.telling.take();
             self.0.timeline.borrow_mut().switch(branch);
@@ -301,11 +295,12 @@ impl Tank {
             self.note_branches();
             self.0.telling.replace(telling);
         }
+
         self.go_to_event(until);
         true
     }
 
-    /// Goes on to the end of the next step; without one, to the next event.
+    /// Advances to the end of the next step, or to the next event if no step is left.
     pub fn next_mark(&self) {
         self.pause();
         let done = self.playback().map_or(usize::MAX, |view| view.done);
@@ -316,7 +311,7 @@ impl Tank {
         });
     }
 
-    /// Plays what is being told again from its beginning.
+    /// Plays the walkthrough again from its start.
     pub fn replay_playback(&self) {
         let Some(from) = self.0.telling.borrow().as_ref().map(|telling| telling.from) else { return };
         self.go_to_event(from);
@@ -333,7 +328,7 @@ impl Tank {
         }
     }
 
-    /// The branch is no longer told: somebody leaves it, acts, or goes on beyond its end. It stays where it is.
+    /// Ends the walkthrough. The run stays at its current moment.
     pub fn end_playback(&self) {
         if self.0.telling.take().is_some() {
             self.changed();
@@ -346,12 +341,13 @@ impl Tank {
         self.find_now();
     }
 
-    /// Plays a recording in which time stands still: step by step. Whether it is one.
+    /// Plays a manual-mode walkthrough one step at a time. Returns `false` if no such walkthrough is open.
     pub(super) fn advance_by_steps(&self, passed_ms: f64) -> bool {
         let stands_still = self.look(|timeline| timeline.run().world().is_manual() && !timeline.is_at_end());
         if !stands_still {
             return false;
         }
+
         let mut guard = self.0.telling.borrow_mut();
         let Some(telling) = &mut *guard else { return false };
         telling.shown_ms += passed_ms;
@@ -365,10 +361,8 @@ impl Tank {
         true
     }
 
-    /// Shows the last steps of the servers that broke a promise once more.
-    ///
-    /// # Errors
-    /// When the run can't be done again.
+    /// Opens a walkthrough of the last steps of the servers involved in a violation. Fails if the run cannot
+    /// be replayed.
     pub fn replay_last_steps(&self, violation: &Violation) -> Result<(), RecordingError> {
         let (recording, (marks, from)) = self.look(|timeline| {
             let last = violation.event.0;
@@ -380,6 +374,7 @@ impl Tank {
             };
             let mut steps: Vec<_> = trace.iter().rev().filter(concerned).take(LAST_STEPS).collect();
             steps.reverse();
+
             let scene = Scene::of(timeline.run());
             let mark = |event: &&Arc<Event>| Caption {
                 until: event.id.0 + 1,
@@ -388,24 +383,25 @@ impl Tank {
             let from = steps.first().map_or(last, |event| event.id.0);
             (timeline.recording().clone(), (steps.iter().map(mark).collect(), from))
         });
+
         let title = say!("run-last-steps", property = violation.property.to_string());
         self.present(recording, title.to_string(), marks, from)
     }
 
-    /// Does the run again with these rules on, up to the first step in which one of them refuses.
-    ///
-    /// # Errors
-    /// When the run can't be done again.
+    /// Replays the run with the rules that are off in `rules` switched on, up to the first step that one of
+    /// them refuses. Fails if the run cannot be replayed.
     pub fn repair_and_replay(&self, rules: Rules) -> Result<(), RecordingError> {
         let recording = self.whole_recording().with_rules_on(rules);
         let title = String::from(say!("run-repaired", rules = rules_off(rules)));
+
         let (mut run, mut script) = Script::begin(&recording)?;
         let refusal = loop {
             let before = run.world().events();
             if before > EVENTS_MAX || !script.step(&mut run, &mut |_, _| {}) {
                 break None;
             }
-            // An action may be two events: itself, and what came of it.
+
+            // An action may produce two events: itself and its effect.
             let new = (before..run.world().events()).filter_map(|id| run.event(EventId(id)));
             let refused = new.flat_map(|event| event.guards.iter().map(move |guard| (event, guard)));
             let mut refused = refused.filter(|(_, guard)| guard.refused() && !rules.is_on(guard.rule));
@@ -418,6 +414,7 @@ impl Tank {
                 break Some((run.world().events(), event.server, text));
             }
         };
+
         match refusal {
             Some((until, server, text)) => {
                 self.present(recording, title, vec![Caption { until, text }], until)?;

@@ -1,4 +1,4 @@
-//! The settings in force at the moment, as plain data.
+//! Getters for the run's options, rules and workload at the current moment.
 
 use super::Tank;
 use crate::raft::Rules;
@@ -17,7 +17,7 @@ impl Tank {
         self.with(|run| run.start().has_guests())
     }
 
-    /// Whether little is known of their state.
+    /// Whether the servers are black boxes, whose internal state is mostly unknown.
     pub(crate) fn is_black_box(&self) -> bool {
         self.with(|run| run.world().is_black_box())
     }

@@ -1,4 +1,4 @@
-//! The job that a tank's panels share. There is one at a time, and it outlives them.
+//! Manages the one background job that a run's panels share. The job continues when its panel closes.
 
 use super::jobs::Job;
 use super::news::{Hunted, News, Progress, Shrunk};
@@ -7,19 +7,19 @@ use crate::ui::browser::clock::now_ms;
 use crate::ui::tank::Tank;
 use std::rc::Rc;
 
-/// What there is to show of the last job.
+/// The progress and result of the latest job.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Task {
-    /// What was asked.
     pub job: Rc<Job>,
-    /// How far it is, and for how many real milliseconds it has run.
+    /// The progress of a search.
     pub progress: Progress,
+    /// How long the job has run, in real milliseconds.
     pub since_ms: f64,
-    /// How far a recording was shrunk.
+    /// The progress of shrinking.
     pub shrunk: Option<Shrunk>,
-    /// How far a hunt is.
+    /// The progress of fuzzing.
     pub hunted: Hunted,
-    /// What came of it, if it is over.
+    /// The final update, once the job has ended.
     pub result: Option<Rc<News>>,
 }
 
@@ -33,6 +33,7 @@ impl JobStore {
     fn receive(&mut self, news: News, since_ms: f64) {
         let Some(task) = &mut self.task else { return };
         task.since_ms = since_ms;
+
         match news {
             News::Progress(progress) => task.progress = progress,
             News::Shrinking(shrunk) => task.shrunk = Some(shrunk),
@@ -42,12 +43,12 @@ impl JobStore {
     }
 }
 
-/// The last job.
+/// Returns the status of the latest job.
 pub fn task(tank: &Tank) -> Option<Task> {
     tank.store::<JobStore>().read().task.clone()
 }
 
-/// Starts a job, and ends the one before.
+/// Starts a job, and cancels the previous one.
 pub fn start(tank: &Tank, job: Job) {
     let store = tank.store::<JobStore>();
     let job = Rc::new(job);
@@ -60,6 +61,7 @@ pub fn start(tank: &Tank, job: Job) {
         result: None,
     };
     store.update(|store| store.task = Some(task));
+
     let began_ms = now_ms();
     let receiver = Rc::clone(&store);
     let report = move |news| receiver.update(|store| store.receive(news, now_ms() - began_ms));

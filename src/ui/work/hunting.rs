@@ -1,4 +1,4 @@
-//! The hunt in the worker: the run goes on from here under random faults, again and again.
+//! The fuzzing job: continues a run under random faults, with one seed after another.
 
 use super::news::{Caught, Hunted, News};
 use crate::explore::{Hit, Hunt, Plan, hunt};
@@ -7,17 +7,17 @@ use crate::timeline::{Recording, Run};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// What befalls the cluster, and how often.
+/// The parameters of a fuzzing job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Storms {
-    /// The run, up to the moment from which it goes on.
+    /// The run that each attempt continues.
     pub from: Recording,
     /// Which faults occur.
     pub plan: Plan,
-    /// How many runs there are at most. Their number is their seed.
+    /// The maximum number of runs. Each run's number is its seed.
     pub runs: u64,
-    /// How many seconds the faults last in each.
+    /// How long each run's faults last, in simulated seconds.
     pub seconds: u64,
 }
 
@@ -27,6 +27,7 @@ pub(super) fn go(storms: &Storms, tell: &dyn Fn(News)) -> Result<News, String> {
     if let Some(violation) = run.violations().first() {
         return Err(say!("run-hunt-violated", property = violation.property.name()).into());
     }
+
     let from = run.world().events();
     let storm = Hunt {
         plan: storms.plan,
@@ -34,8 +35,9 @@ pub(super) fn go(storms: &Storms, tell: &dyn Fn(News)) -> Result<News, String> {
         from: Some(Arc::new(run)),
         ..Hunt::new(0..0)
     };
+
     let mut sums = Hunted::default();
-    // One by one: whoever looks on is told after each, and the last one is the one that was found.
+    // Run one seed at a time, to report progress after each and stop at the first violation.
     for seed in 0..storms.runs {
         let came = hunt(&Hunt { seeds: seed..seed + 1, ..storm.clone() }, 1, |_| {}, |_| true);
         sums = Hunted { runs: sums.runs + 1, seconds: sums.seconds + came.simulated_us / 1_000_000 };

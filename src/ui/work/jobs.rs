@@ -1,4 +1,4 @@
-//! Long work, as data: what is to be done in the worker, and what it tells on the way.
+//! The jobs that the web worker can run, and the code for two of them: searching and shrinking.
 
 use super::hunting::{self, Storms};
 use super::judge::judge;
@@ -18,74 +18,74 @@ use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 
-/// What is to be done.
+/// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Job {
-    /// Can that ever happen?
+    /// Searches the state space for a run that reaches a goal.
     Search(Wanted),
-    /// The same promise broken, by a run as small as possible.
+    /// Shrinks a recording to a smaller one that violates the same property.
     Shrink(Recording, Property),
-    /// Does any promise fall if random faults go on from here?
+    /// Continues a run under random faults, looking for a violation.
     Hunt(Storms),
-    /// The run, written out for other programs or for reading.
+    /// Exports a run as a file.
     Export(Order),
-    /// Is this history of clients' operations linearizable, if every key begins with that value?
+    /// Checks whether a client history is linearizable, optionally with an initial value for every key.
     Judge(String, Option<String>),
-    /// What other systems wrote, in the files that come along; and a goal to look for in them.
+    /// Imports other systems' logs from the attached files, optionally with a goal to look for.
     Open(Option<String>),
-    /// Does this lesson do what it says?
+    /// Checks the text of a lesson for errors.
     Lesson(String),
-    /// What do exams ask about this state, and what are the answers?
+    /// Builds the answer sheet of exam questions about a typed state.
     Sheet(String),
-    /// The grades of the files that come along, for the lesson with that name and text, and at that address if it is known.
+    /// Grades the attached files against a lesson: its name, its text, and its URL if known.
     Grade(String, String, Option<String>),
-    /// The code of the servers in the files that come along.
+    /// Extracts the students' server code from the attached files.
     Servers,
     /// Some trials of an experiment: its text, the index of a setting, and the first trial.
     Measure(String, usize, u32),
 }
 
 impl Job {
-    /// Whether programs read what comes of it: that is in English, whatever the page speaks.
+    /// Whether the result is machine-readable, and so in English whatever the page's language.
     #[must_use]
     pub fn is_for_programs(&self) -> bool {
         matches!(self, Job::Export(Order { form, .. }) if !matches!(form, Form::Words(_) | Form::Sequence { .. }))
     }
 }
 
-/// What is looked for, and how far.
+/// The goal and the bounds of a search job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Wanted {
     /// The goal, as it was typed.
     pub goal: String,
-    /// From the end of this recording; else from servers that have never run.
+    /// The recording from whose end to search. `None` starts with new servers.
     pub from: Option<Recording>,
     /// How many servers there are.
     pub servers: u8,
-    /// The rules that are off, where none has ever run.
+    /// The rules that are off, if the search starts with new servers.
     pub rules_off: Rules,
     /// Whether every message is a step of its own.
     pub messages: bool,
-    /// How many terms more than there are at the start.
+    /// How many terms the search may add to the highest one at the start.
     pub terms: u64,
-    /// How many entries more than the longest log has at the start.
+    /// How many entries the search may add to the longest log at the start.
     pub entries: u64,
-    /// The most restarts.
+    /// The maximum number of restarts.
     pub restarts: u8,
-    /// The most messages that are kept on their way at once.
+    /// The maximum number of messages delayed at the same time.
     pub held: u8,
-    /// The most steps.
+    /// The maximum number of steps in a run.
     pub steps: u32,
-    /// The most memory, in megabytes.
+    /// The memory limit, in megabytes.
     pub memory_mb: u32,
-    /// The state that the goal describes, in shorthand, if it is one.
+    /// The target state in shorthand, if the goal is to reach one.
     pub state: Option<String>,
 }
 
 impl Wanted {
-    /// The fewest gestures from the end of a recording to a goal, with as much room as a challenge has.
+    /// Requests the fewest moves from the end of a recording to a goal, within the bounds of a challenge.
     #[must_use]
     pub fn by_gestures(from: Recording, goal: String) -> Wanted {
         let bounds = Bounds::of(Grain::Gesture);
@@ -105,15 +105,12 @@ impl Wanted {
         }
     }
 
-    /// A run that leads to this state.
-    ///
-    /// # Errors
-    /// A sentence that says why it can't be looked for.
+    /// Requests a run to a state typed in shorthand. An error is a message for the user.
     pub fn state(text: &str) -> Result<Wanted, String> {
         Wanted::exactly(&notation::parse(text)?, text)
     }
 
-    /// A run to a state with nothing left out, which fits what was typed.
+    /// Requests a run to `states`, the fully specified form of the typed `text`.
     fn exactly(states: &[Shorthand], text: &str) -> Result<Wanted, String> {
         let goal = explore::goal_of(states)?.to_string();
         let (terms, entries) = explore::extent(states);
@@ -134,7 +131,7 @@ impl Wanted {
     }
 }
 
-/// Does it. Runs in the worker.
+/// Runs a job in the worker. `report` gets each progress update, and then the result.
 pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
     let result = match job {
         Job::Search(wanted) => search(&wanted, tell),
@@ -152,7 +149,7 @@ pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
     tell(result.unwrap_or_else(News::Failed));
 }
 
-/// The run that is searched from: at rest, since steps are made by hand.
+/// Returns the run from which a search starts, brought to rest because the search makes every step itself.
 fn begin(wanted: &Wanted) -> Result<Run, String> {
     let Some(recording) = &wanted.from else {
         return explore::fresh(wanted.servers, wanted.rules_off).map_err(|error| error.to_string());
@@ -165,11 +162,14 @@ fn not_a_goal(why: impl Into<Arg>) -> String {
     say!("run-goal", why = why.into()).into()
 }
 
+/// Runs a search job. For a typed state, first tries to refute it or to construct a run without searching.
 fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
     let Some(text) = &wanted.state else { return search_for(wanted, &[], None, tell) };
+
     let pattern = Pattern::parse(text)?;
     let explore::Answer { state, steps, objections, choices, .. } = explore::answer(&pattern);
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
+
     let news = match objections.first() {
         Some(why) => News::NotFound(format!(
             "{} {}",
@@ -183,6 +183,7 @@ fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
             tell,
         )?,
     };
+
     Ok(match news {
         News::Found(found) => News::Found(Box::new(Found { choices, ..*found })),
         News::NotFound(why) => News::NotFound([vec![why], choices].concat().join(" ")),
@@ -190,7 +191,7 @@ fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
     })
 }
 
-/// Searches, unless the steps to a state are known already.
+/// Searches for the goal unless its steps are `known`, and replays the steps into a captioned recording.
 fn search_for(
     wanted: &Wanted,
     state: &[Shorthand],
@@ -219,6 +220,7 @@ fn search_for(
         bytes_max: u64::from(wanted.memory_mb) << 20,
         ..Search::new(wanted.servers, grain, goal)
     };
+
     let (gestures, states) = match known {
         Some(gestures) => (gestures, None),
         None => {
@@ -236,6 +238,7 @@ fn search_for(
             (gestures, Some(found.progress.states))
         }
     };
+
     let (from, mut marks) = (run.world().events(), Vec::new());
     let run = explore::arrive(run, state, grain, &gestures, |run, step| {
         marks.push(Caption { until: run.world().events(), text: format!("{step}{}", say!("full-stop")) });
@@ -244,30 +247,32 @@ fn search_for(
     Ok(News::Found(Box::new(Found { recording: run.recording(), marks, from, states, choices: Vec::new() })))
 }
 
-/// The most recordings that are tried.
+/// The maximum number of replays while shrinking.
 const REPLAYS_MAX: u32 = 20_000;
 
 fn shrink(recording: &Recording, property: Property, tell: &dyn Fn(News)) -> Result<News, String> {
     let mut told = usize::MAX;
     let shrunk = explore::shrink(recording, &Target::Property(property), REPLAYS_MAX, |best, replays| {
         let actions = best.actions.len();
-        // Few messages: each is drawn.
+        // Report sparingly, since the page renders every update.
         if actions != told || replays.is_multiple_of(16) {
             told = actions;
             tell(News::Shrinking(Shrunk { actions, replays }));
         }
         true
     });
+
     let explore::Shrunk { recording, replays, .. } = shrunk.map_err(|error| error.to_string())?;
     let shrunk = Shrunk { actions: recording.actions.len(), replays };
     Ok(News::Shrunk(Box::new(recording), shrunk))
 }
 
-/// Why a search ended without a run, and what to do.
+/// Explains why a search found no run, and which bounds to change.
 fn not_found(search: &Search, found: &explore::Found) -> String {
     let (states, steps) = (found.progress.states, found.progress.depth);
     let bounds: Vec<Said> =
         explore::advice(search, found).into_iter().map(|(bound, _)| field_of(bound)).collect();
+
     match (found.ended, bounds.is_empty()) {
         (Ended::Found | Ended::Exhausted, true) => say!("run-search-no", states),
         (Ended::Found | Ended::Exhausted, false) => {
@@ -283,7 +288,7 @@ fn not_found(search: &Search, found: &explore::Found) -> String {
     .into()
 }
 
-/// What the page's form calls a bound.
+/// Returns a bound's label in the search form.
 fn field_of(bound: Bound) -> Said {
     let bound = match bound {
         Bound::Terms => "terms",
@@ -338,7 +343,7 @@ mod tests {
 
     #[test]
     fn steps_that_do_not_fit_their_start_are_reported_as_a_bug() {
-        // The way to a state begins with servers that are up.
+        // A constructed run assumes that all servers are up.
         let mut run = explore::fresh(3, Rules::ALL_ON).unwrap();
         for server in crate::raft::ServerId::first(3) {
             run.act(crate::sim::Action::Crash { server }).unwrap();

@@ -1,4 +1,4 @@
-//! A history of clients' operations, judged in the worker.
+//! The job that checks a history of client operations for linearizability.
 
 use super::news::{Judged, Judging, News};
 use crate::check::linearizability::{Bounds, Verdict, judge as search};
@@ -6,16 +6,14 @@ use crate::i18n::say;
 use crate::import::history::read_from;
 use crate::layout::history::{drawing, picture, svg};
 
-/// The most memory of the search, in bytes. The command line allows more.
+/// The memory limit of the check, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;
 /// How many steps, or keys, pass between two progress reports.
 const TELL_EVERY: u64 = 200_000;
 const KEYS_EVERY: usize = 64;
 
-/// Judges a history: tells how far it is, and at last what came of it, with a picture.
-///
-/// # Errors
-/// A sentence, when it can't be read.
+/// Checks a history while reporting progress, and returns the verdict with a diagram. Fails if the history
+/// cannot be parsed.
 pub fn judge(text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
     judge_within(BYTES_MAX, text, initial, tell)
 }
@@ -23,6 +21,7 @@ pub fn judge(text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<N
 fn judge_within(bytes: u64, text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
     let account =
         read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
+
     let mut told = Judging::default();
     let judgement = search(&account.history, Bounds { bytes, ..Bounds::default() }, |at| {
         if at.steps >= told.steps + TELL_EVERY || at.judged >= told.judged + KEYS_EVERY || told.keys == 0 {
@@ -31,15 +30,18 @@ fn judge_within(bytes: u64, text: &str, initial: Option<&str>, tell: &dyn Fn(New
         }
         true
     });
+
     let shown = picture(&account, &judgement);
     let (drawing, file) = (drawing(&shown), svg(&shown));
     let undecided = judgement.verdict == Verdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
+
     let mut notes = vec![String::from(say!("history-operations", count = account.places.len()))];
     let stuck_at = shown.stuck_at();
     notes.extend(shown.notes);
     let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && initial.is_none();
     notes.extend(is_assumed.then(|| say!("history-assumed-empty").into()));
+
     let reason = shown.reason.or(undecided);
     Ok(News::Judged(Box::new(Judged { title: shown.title, reason, notes, drawing, stuck_at, file })))
 }

@@ -1,4 +1,5 @@
-//! Keeps a learner's servers ahead of the run on the stage (`timeline/live.rs`).
+//! Runs a learner's servers in the sandbox slightly ahead of the displayed time, so that the run can be
+//! watched live.
 
 use super::sandbox::{Sandbox, Stop};
 use crate::i18n::{Said, say};
@@ -9,12 +10,13 @@ use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::jobs::{Job, Reply};
 use wavetank_guest::watch::{WATCHED_STEPS_MAX, Watch, Watched};
 
-/// How far the guests play ahead at least, in virtual microseconds. They go on when half of it is used up.
+/// The minimum lead of the sandbox over the display, in virtual microseconds. It is topped up when half is
+/// used.
 const AHEAD_US: f64 = 1_000_000.0;
-/// How often the run is looked at, in milliseconds.
+/// The interval at which the run is polled, in milliseconds.
 const POLL_MS: u32 = 16;
 
-/// Grows with each live run of a tank, so that the one before ends.
+/// Counts a store's live runs, so that an old polling loop notices that it was replaced.
 #[derive(Default)]
 struct LiveRunCount(u64);
 
@@ -26,7 +28,7 @@ async fn play(sandbox: &Sandbox, code: &str, watch: &Watch) -> Result<Watched, S
     }
 }
 
-/// Puts a run on the stage whose guests have just started in this sandbox.
+/// Opens a live run whose servers have just started in `sandbox`.
 pub fn begin(tank: &Tank, first: &Watched, sandbox: Sandbox, code: String, watch: Watch) {
     let tank = tank.clone();
     let begun = tank.begin_live(first);
@@ -41,18 +43,19 @@ pub fn begin(tank: &Tank, first: &Watched, sandbox: Sandbox, code: String, watch
     });
 }
 
-/// Which course of the run is shown. Answers hold for one course only.
+/// Identifies the open branch and its actions. The sandbox's results are stale once this changes.
 fn course(timeline: &Timeline) -> (BranchId, usize) {
     (timeline.branch().id(), timeline.recording().actions.len())
 }
 
-/// Asks the guests whenever the run changes its course or comes near the end of their answers, until another run
-/// is shown.
+/// Gets more steps from the sandbox whenever the actions change or the known steps run low, until another run
+/// is opened.
 async fn follow(tank: &Tank, sandbox: &Sandbox, code: &str, mut watch: Watch) -> Result<(), String> {
     let count = tank.store::<LiveRunCount>();
     let own = count.read().0;
     let is_shown = || count.read().0 == own && tank.look(Timeline::is_live);
     let (mut answered, mut end) = (None, None::<Said>);
+
     while is_shown() {
         let (now, known_us) = tank.look(|timeline| (course(timeline), timeline.known_us()));
         let ahead_us = (AHEAD_US * tank.speed().max(1.0)) as u64;
@@ -66,12 +69,14 @@ async fn follow(tank: &Tank, sandbox: &Sandbox, code: &str, mut watch: Watch) ->
             TimeoutFuture::new(POLL_MS).await;
             continue;
         }
+
         (watch.actions, watch.until_us) =
             (tank.look(|it| it.recording().actions.clone()), known_us + ahead_us);
         let played = play(sandbox, code, &watch).await;
         if !is_shown() || tank.look(course) != now {
             continue;
         }
+
         let watched = match played {
             Ok(watched) => watched,
             Err(Stop::Code(why, _) | Stop::Page(why)) => return Err(why),

@@ -3,7 +3,7 @@
 use super::news::News;
 use crate::explore::measure::Experiment;
 
-/// A moved slider waits for the batch under way.
+/// The real duration of a batch. It is short, since a changed slider must wait for the current batch.
 const BATCH_MS: f64 = 30.0;
 
 /// Runs at least one trial of a setting from `first` on, if there is one.

@@ -1,4 +1,4 @@
-//! Long work, done in a worker while the page goes on: jobs as data, both ends of the worker, and the one job at a time.
+//! Background jobs: long computations in a web worker, and learners' code in a sandbox.
 
 pub mod desk;
 pub mod hunting;

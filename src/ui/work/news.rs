@@ -1,49 +1,43 @@
-//! What a job tells of itself, as data.
+//! The messages that the web worker sends to the page: progress and results.
 
 use crate::check::Property;
 use crate::import::View;
 use crate::timeline::{Caption, Recording};
 use serde::{Deserialize, Serialize};
 
-/// What is told on the way.
+/// A progress report or the result of a job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum News {
-    /// So far.
+    /// The progress of a search.
     Progress(Progress),
-    /// The smallest recording so far.
+    /// The progress of shrinking.
     Shrinking(Shrunk),
-    /// The smallest recording. Whether everything was tried.
+    /// The smallest recording found, and the final counts.
     Shrunk(Box<Recording>, Shrunk),
-    /// It can happen: so.
+    /// The search found a run to the goal.
     Found(Box<Found>),
-    /// It was not found: why the search ended.
+    /// The search found no run, for this reason.
     NotFound(String),
-    /// The runs so far, in which all properties held.
+    /// The progress of fuzzing.
     Hunting(Hunted),
-    /// The hunt is over: the runs that it tried, and what it found.
+    /// Fuzzing has ended: the totals, and the violation if one was found.
     Hunted(Hunted, Option<Box<Caught>>),
-    /// The next part of what is written.
+    /// The next chunk of an exported file.
     Piece(String),
-    /// It is written up to this virtual time.
-    Writing {
-        /// In microseconds.
-        at_us: u64,
-    },
-    /// All is written.
+    /// The export has reached this virtual time.
+    Writing { at_us: u64 },
+    /// The export is complete.
     Written,
-    /// The history is judged so far.
+    /// The progress of a linearizability check.
     Judging(Judging),
-    /// The history is judged.
+    /// The result of a linearizability check.
     Judged(Box<Judged>),
-    /// So much of the files is read.
-    Reading {
-        /// In percent.
-        percent: u32,
-    },
-    /// What the files say, one view for each cluster.
+    /// The progress of reading the attached files.
+    Reading { percent: u32 },
+    /// The imported logs, as one view per cluster.
     Opened(Vec<View>),
-    /// What is wrong with the lesson, and in which lines.
+    /// A lesson's errors, with their line numbers.
     Lesson(Vec<(usize, String)>),
     /// Rows of texts, and remarks on them: an answer sheet, or the servers of a class.
     Table(Vec<Vec<String>>, Vec<String>),
@@ -51,7 +45,7 @@ pub enum News {
     Graded(Box<GradeSheet>),
     /// The values of some trials. The worker waits for the next job.
     Measured(Vec<Option<u32>>),
-    /// Nothing came of it.
+    /// The job failed, with this message.
     Failed(String),
 }
 
@@ -65,12 +59,12 @@ pub struct GradeSheet {
     /// The assignment's title, and the most points.
     pub title: String,
     pub most: u32,
-    /// Where students have done a lesson like this one.
+    /// The URLs at which students took a matching lesson.
     pub addresses: Vec<String>,
 }
 
 impl News {
-    /// Whether the worker ends with this.
+    /// Whether this is a job's final update, after which the worker ends.
     pub fn is_result(&self) -> bool {
         use News::{Hunting, Judging, Measured, Piece, Progress, Reading, Shrinking, Writing};
         !matches!(
@@ -87,7 +81,7 @@ impl News {
     }
 }
 
-/// How far a history is judged.
+/// The progress of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judging {
@@ -99,35 +93,35 @@ pub struct Judging {
     pub steps: u64,
 }
 
-/// What came of a history.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Judged {
     /// The verdict.
     pub title: String,
-    /// Why, if it is not linearizable or undecided.
+    /// The explanation, if the history is not linearizable or the check was undecided.
     pub reason: Option<String>,
-    /// What else is to be known.
+    /// Further remarks, such as assumptions.
     pub notes: Vec<String>,
-    /// Its picture, as SVG.
+    /// The diagram of the history, as SVG.
     pub drawing: String,
-    /// Where on it the operation is that fits nowhere, in pixels from the left.
+    /// The position of the operation that cannot be ordered, in pixels from the diagram's left edge.
     pub stuck_at: Option<f64>,
-    /// The same with the words above it, to be saved.
+    /// The diagram with its heading and explanation, as SVG for download.
     pub file: String,
 }
 
-/// How far a search is.
+/// The progress of a state-space search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Progress {
-    /// Distinct states.
+    /// The number of distinct states visited.
     pub states: u64,
-    /// The length of the runs that are looked at now.
+    /// The current search depth, in steps.
     pub depth: u32,
 }
 
-/// How far a recording was shrunk.
+/// The progress of shrinking a recording.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Shrunk {
@@ -137,13 +131,13 @@ pub struct Shrunk {
     pub replays: u32,
 }
 
-/// How far a hunt is.
+/// The progress of fuzzing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Hunted {
-    /// How many runs there were.
+    /// The number of completed runs.
     pub runs: u64,
-    /// How long they were together, in simulated seconds.
+    /// The total length of the runs, in simulated seconds.
     pub seconds: u64,
 }
 
@@ -151,31 +145,29 @@ pub struct Hunted {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Caught {
-    /// Which one.
     pub property: Property,
-    /// What is wrong, in one sentence.
+    /// A description of the violation.
     pub sentence: String,
-    /// The run, up to that moment.
+    /// The run up to the violation.
     pub recording: Recording,
-    /// How many events it has up to where the hunt began.
+    /// The number of events before fuzzing began.
     pub from: u64,
-    /// How many it has up to the violation.
+    /// The number of events up to and including the violation.
     pub until: u64,
 }
 
-/// A run to the goal: where it was searched for, a shortest one.
+/// A run that reaches a search's goal.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Found {
-    /// The run.
     pub recording: Recording,
-    /// Its steps.
+    /// A caption for each step.
     pub marks: Vec<Caption>,
     /// The run is shown from this event on.
     pub from: u64,
-    /// How many distinct states were looked at; nothing where the run was put together, so that a shorter one
-    /// may exist.
+    /// The number of distinct states visited. `None` if the run was constructed without a search, and so may
+    /// not be the shortest.
     pub states: Option<u64>,
-    /// What was chosen for what a typed state left out, in sentences.
+    /// Sentences about the values assumed where a typed state was incomplete.
     pub choices: Vec<String>,
 }

@@ -1,4 +1,5 @@
-//! Files that other systems wrote, read in the worker: piece by piece, since some are larger than its memory.
+//! The job that imports other systems' logs. Files are read in chunks, since they may exceed the worker's
+//! memory.
 
 use super::news::News;
 use crate::check::goal::Goal;
@@ -8,12 +9,12 @@ use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 use web_sys::{File, FileReaderSync};
 
-/// So much is read at a time, in bytes.
 const PIECE: f64 = (1 << 20) as f64;
 
-/// Reads all files. One that can't be read spoils the rest: a person who gave it has to know at once.
+/// Reads and merges all files. One unreadable file fails the whole job, so that the user cannot overlook it.
 pub fn open(files: &[File], goal: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
     let goal = goal.map(str::parse::<Goal>).transpose().map_err(|why| why.to_string())?;
+
     let size: f64 = files.iter().map(|file| file.size()).sum();
     let mut before = 0.0;
     let mut readings = Vec::new();
@@ -23,6 +24,7 @@ pub fn open(files: &[File], goal: Option<&str>, tell: &dyn Fn(News)) -> Result<N
         readings.push(read(file, &progress).map_err(why)?);
         before += file.size();
     }
+
     let accounts = together(readings);
     if let Some(why) = nothing_read(&accounts) {
         return Err(why.into());
@@ -43,7 +45,7 @@ fn read(file: &File, progress: &dyn Fn(f64)) -> Result<Reading, String> {
     intake.finish().map_err(String::from)
 }
 
-/// The bytes of a file between two places.
+/// Reads a file's bytes between two offsets.
 pub(super) fn bytes_from(file: &File, from: f64, to: f64) -> Result<Vec<u8>, JsValue> {
     let piece = file.slice_with_f64_and_f64(from, to)?;
     let bytes = FileReaderSync::new()?.read_as_array_buffer(&piece)?;

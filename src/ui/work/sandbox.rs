@@ -1,5 +1,5 @@
-//! Runs a learner's code beside the judge, in isolation (`static/write/sandbox.js`). The code can write whatever
-//! comes back, so that is read like a file from outside.
+//! Runs a learner's code and the judge in isolation (`static/write/sandbox.js`). The code can forge any
+//! reply, so replies are untrusted input.
 
 use super::scripts::{SandboxHandle, create_sandbox};
 use crate::grading::servers::checked;
@@ -33,7 +33,7 @@ pub async fn find_isolation_problem() -> Option<String> {
 pub enum Stop {
     /// The learner's code is at fault, perhaps at this line.
     Code(String, Option<u64>),
-    /// The page or the browser is.
+    /// The page or the browser is at fault.
     Page(String),
     /// The sandbox was closed.
     Closed,
@@ -54,7 +54,7 @@ impl Stop {
     }
 }
 
-/// A sandbox for one text of code. It gets ready as soon as it is made, and dropping it ends what runs in it.
+/// A sandbox for one version of a learner's code. It starts loading when created, and stops when dropped.
 pub struct Sandbox(SandboxHandle);
 
 impl Sandbox {
@@ -63,7 +63,7 @@ impl Sandbox {
         Sandbox(create_sandbox(language.name))
     }
 
-    /// Begins a job, and tells how far it is.
+    /// Starts a job. `report` gets its progress.
     pub fn begin<F: Fn(Done) + 'static>(
         &self,
         code: &str,
@@ -75,10 +75,12 @@ impl Sandbox {
                 tell(done);
             }
         });
+
         let write = |part: &Job| JsValue::from(serde_json::to_string(part).unwrap_or_default());
         let parts: Array = job.split().iter().map(write).collect();
         let begun = checked(code)
             .map(|code| self.0.run(&code, &parts, &language::copy_translation(), progress.into_js_value()));
+
         async move {
             let begun = begun.map_err(|why| Stop::Code(why.into(), None))?;
             let replies = JsFuture::from(begun).await.map_err(|error| Stop::of(&error))?;

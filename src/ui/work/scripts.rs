@@ -1,4 +1,4 @@
-//! The scripts of `static/write`, which are fetched when a learner's code is first shown or run.
+//! Bindings to the code editor and the sandbox in `static/write`, which are fetched on first use.
 
 use crate::i18n::say;
 use crate::ui::browser::files::get;
@@ -14,10 +14,10 @@ extern "C" {
     /// The file that a learner begins with.
     #[wasm_bindgen(js_namespace = wavetankWrite)]
     pub fn starter(language: &str) -> String;
-    /// The code with our part for a stage. Fails if it has no class to put that in.
+    /// Inserts the reference solution of a stage into the code. Fails if the code has no class to hold it.
     #[wasm_bindgen(catch, js_namespace = wavetankWrite, js_name = takePart)]
     pub fn take_part(language: &str, code: &str, stage: u8) -> Result<String, JsValue>;
-    /// The stages for which this code says that it has our part.
+    /// Lists the stages for which the code is marked as using the reference solution.
     #[wasm_bindgen(js_namespace = wavetankWrite, js_name = takenParts)]
     pub fn taken_parts(code: &str) -> Vec<u32>;
 
@@ -66,10 +66,7 @@ async fn add(tag: &str, attributes: [(&str, &str); 2]) -> Result<(), JsValue> {
     JsFuture::from(loaded).await.map(drop).inspect_err(|_| element.remove())
 }
 
-/// Fetches the scripts and their styles, unless they are there.
-///
-/// # Errors
-/// A sentence, when they don't arrive.
+/// Fetches the scripts and their styles, unless they are loaded. An error is a message for the user.
 pub async fn load() -> Result<(), String> {
     // The build names the folder by its contents, so that builds can't mix.
     let folder = dom::read_meta("page-write").unwrap_or_default();

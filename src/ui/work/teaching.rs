@@ -10,7 +10,8 @@ use crate::sim::notation::Pattern;
 use std::cell::Cell;
 use web_sys::File;
 
-/// A row for each question, with its answers after it. The remarks are the assumptions, and then the steps of a run.
+/// Builds an answer sheet: one row per question, followed by its answers. The remarks are the assumptions,
+/// and then the steps of a run.
 pub fn sheet(state: &str) -> Result<News, String> {
     let pattern = Pattern::parse_lenient(state)?;
     let sheet = AnswerSheet::of(&pattern);
@@ -19,7 +20,7 @@ pub fn sheet(state: &str) -> Result<News, String> {
     Ok(News::Table(rows.into(), [vec![sheet.assumptions().into()], steps].concat()))
 }
 
-/// What is wrong with a lesson.
+/// Lists the errors in a lesson.
 pub fn check(text: &str) -> News {
     let flaws =
         parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));

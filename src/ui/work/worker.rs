@@ -1,5 +1,5 @@
-//! The one web worker: both ends of it. The page starts its own module there a second time, which finds no
-//! page and waits for a job. Jobs and news are JSON.
+//! Both ends of the web worker. The worker loads the page's own WebAssembly module, which finds no window and
+//! waits for jobs. Jobs and updates are sent as JSON.
 
 use super::jobs::{self, Job};
 use super::news::News;
@@ -18,21 +18,21 @@ use web_sys::{Event, File, MessageEvent, Worker, WorkerOptions, WorkerType};
 
 /// The worker's file, as error messages name it.
 const FILE: &str = "worker.js";
-/// The function that the module puts there for it.
+/// The name of the global function that `static/worker.js` calls with each job.
 const WORK: &str = "wavetankWork";
 
-/// Where there is no page: waits for jobs. See `static/worker.js`.
+/// The worker's entry point: registers the function that runs jobs.
 pub fn serve() {
     let work = Closure::<dyn Fn(String, Option<String>, Function, Array)>::new(
         |job: String, words: Option<String>, post: Function, files: Array| {
-            // Later jobs come without words.
+            // Only the first job comes with the translation catalogue.
             if let Some(words) = words {
                 i18n::speak(&words);
             }
             let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
             let tell = |news: News| {
                 let text = serde_json::to_string(&news).unwrap_or_default();
-                // Nobody listens any longer: then it does not matter.
+                // A failure means that the page no longer listens.
                 let _ = post.call1(&JsValue::NULL, &text.into());
             };
             match serde_json::from_str::<Job>(&job) {
@@ -41,7 +41,7 @@ pub fn serve() {
             }
         },
     );
-    // Without it the worker says so itself.
+    // If this fails, `static/worker.js` reports the missing function.
     let _ = Reflect::set(&js_sys::global(), &WORK.into(), &work.into_js_value());
 }
 
@@ -52,11 +52,13 @@ pub struct WorkerHandle {
 }
 
 impl WorkerHandle {
-    /// Starts a job. `report` gets all its news, and may drop the handle. If no worker can be started, it is called at once.
+    /// Starts a job. `report` gets every update, and may drop the handle. If no worker can be started, it
+    /// gets the error at once.
     #[must_use]
     pub fn start(job: &Job, files: &[File], report: Box<dyn Fn(News)>) -> Option<WorkerHandle> {
         let worker =
             spawn(job, files).map_err(|_| report(News::Failed(say!("run-no-worker").into()))).ok()?;
+
         let running = worker.clone();
         let report = Rc::new(move |news: News| {
             if news.is_result() {
@@ -64,6 +66,7 @@ impl WorkerHandle {
             }
             report(news);
         });
+
         let report_error = Rc::clone(&report);
         let on_message = listen(&worker, "message", move |event: &MessageEvent| {
             let text = event.data().as_string().unwrap_or_default();
@@ -71,6 +74,7 @@ impl WorkerHandle {
                 News::Failed(say!("run-worker-unreadable", why = why.to_string()).into())
             }));
         });
+
         let on_error = listen(&worker, "error", move |event: &Event| {
             event.prevent_default();
             fetch::report_missing();
@@ -79,13 +83,11 @@ impl WorkerHandle {
             let why = why.unwrap_or_else(|| say!("run-worker-not-loaded", file = FILE).into());
             report_error(News::Failed(say!("run-worker-failed", why).into()));
         });
+
         Some(WorkerHandle { worker, _listeners: [on_message, on_error] })
     }
 
-    /// Gives a worker that has not ended another job.
-    ///
-    /// # Errors
-    /// If the browser does not pass it on.
+    /// Sends another job to a worker that is still running.
     pub fn send(&self, job: &Job) -> Result<(), JsValue> {
         self.worker.post_message(&pack(job, &[])?.into())
     }
@@ -101,6 +103,7 @@ fn spawn(job: &Job, files: &[File]) -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&read_address("page-worker")?, &options)?;
+
     let message = pack(job, files)?;
     let set = |name: &str, value: JsValue| Reflect::set(&message, &name.into(), &value);
     set("module", read_address("page-module")?.into())?;

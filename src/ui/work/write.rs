@@ -1,5 +1,4 @@
-//! A run written out for other programs and for reading: in the worker, piece by piece, so that neither the
-//! page nor its memory fills up.
+//! The job that exports a run. The file is sent to the page in chunks, to limit memory use.
 
 use super::news::News;
 use crate::export::{self, Form, Listener, Moment, TellError};
@@ -12,25 +11,21 @@ use std::io::{self, Write};
 
 /// The longest file that the page writes, in bytes. The command line has no such bound.
 pub const BYTES_MAX: u64 = 256 << 20;
-/// How many bytes go to the page at once.
+/// The size of the chunks sent to the page.
 const PIECE: usize = 256 << 10;
 /// How many events pass between two progress reports.
 const TELL_EVERY: u64 = 1024;
 
-/// What is to be written, and of which run.
+/// A run to export, and the format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Order {
-    /// The run, up to its end.
     pub recording: Recording,
-    /// How.
     pub form: Form,
 }
 
-/// Writes it: tells each piece and how far it is, and at last that this was all.
-///
-/// # Errors
-/// A sentence, when the recording makes no run or the file gets too long.
+/// Exports a run, sending chunks and progress to `report`. Fails if the recording is invalid or the file gets
+/// too long.
 pub fn write(order: &Order, tell: &dyn Fn(News)) -> Result<News, String> {
     write_at_most(order, BYTES_MAX, tell)
 }
@@ -41,12 +36,14 @@ fn write_at_most(order: &Order, bytes_max: u64, tell: &dyn Fn(News)) -> Result<N
     if let Some(why) = order.form.objection(&order.recording) {
         return Err(why.into());
     }
+
     let done = {
         let clock = Clock { at_us: &at_us, say: tell, events: 0 };
-        // What a format has no room to say stands beside its name.
+        // Ignore warnings about what the format omits: the export dialog describes that.
         let writer = order.form.writer(&mut out, &|_| ());
         export::tell(&order.recording, &mut (writer, clock)).map(drop)
     };
+
     match done.and_then(|()| out.hand_over().map_err(TellError::Listener)) {
         Ok(()) => Ok(News::Written),
         Err(TellError::Recording(why)) => Err(why.to_string()),
@@ -57,7 +54,7 @@ fn write_at_most(order: &Order, bytes_max: u64, tell: &dyn Fn(News)) -> Result<N
     }
 }
 
-/// Tells how far it is.
+/// Reports the virtual time that an export has reached.
 struct Clock<'a> {
     at_us: &'a Cell<u64>,
     say: &'a dyn Fn(News),
@@ -83,7 +80,7 @@ impl Listener for Clock<'_> {
     }
 }
 
-/// What was written and not yet handed over.
+/// Buffers exported bytes, and sends them to the page in chunks.
 struct Pieces<'a> {
     tell: &'a dyn Fn(News),
     waiting: Vec<u8>,
@@ -92,7 +89,7 @@ struct Pieces<'a> {
 }
 
 impl Pieces<'_> {
-    /// Hands over what is whole text, as a letter may be written in two parts.
+    /// Sends the buffered text, keeping back an incomplete UTF-8 character at its end.
     fn hand_over(&mut self) -> io::Result<()> {
         let rest = match std::str::from_utf8(&self.waiting) {
             Ok(_) => Vec::new(),
@@ -140,7 +137,7 @@ mod tests {
         Order { recording: run.recording(), form }
     }
 
-    /// The pieces of what is written, and what came of it.
+    /// Exports a run, and returns the chunks and the result.
     fn written(order: &Order, bytes_max: u64) -> (Vec<String>, Result<News, String>) {
         let pieces = RefCell::new(Vec::new());
         let result = write_at_most(order, bytes_max, &|news| {

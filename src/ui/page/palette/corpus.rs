@@ -1,4 +1,4 @@
-//! The searchable lessons and examples. `static/lessons/search` adds everyday words to their own.
+//! The search index of lessons and examples. `static/lessons/search` adds synonyms and everyday questions.
 
 use super::ranking::TextIndex;
 use super::terms::Thesaurus;
@@ -16,7 +16,8 @@ use futures_util::future::join_all;
 /// How many times the words of a title or an everyday question count.
 const HEADING_WEIGHT: f64 = 2.0;
 
-/// Where a passage leads. A step counts from 1, and its label is a question or the lesson's title, never an answer.
+/// The example or lesson step that an indexed passage belongs to. Steps count from 1, and their labels never
+/// reveal an answer.
 #[derive(Clone)]
 pub enum CorpusEntry {
     Example(&'static str),
@@ -30,7 +31,7 @@ pub struct SearchCorpus {
     pub is_incomplete: bool,
     language: &'static str,
     index: TextIndex,
-    /// By passage.
+    /// One entry for each passage of the index.
     entries: Vec<CorpusEntry>,
 }
 
@@ -59,11 +60,12 @@ impl SearchCorpus {
                 corpus.entries.push(entry.clone());
             }
         };
+
         for (document, (name, Lesson { title, steps, .. })) in lessons.iter().enumerate() {
             for (number, step) in (1..).zip(steps) {
                 let key = format!("{name} {number}");
                 let question = step.question.as_ref().map(|question| &question.text);
-                // A match in a teacher's explanation would confirm a guess.
+                // Do not index a teacher's explanations, since a match would give away the answer.
                 let because = step.question.iter().filter(|_| !is_address(name)).map(|it| &it.because);
                 let text: Vec<String> = step.prose.iter().chain(question).chain(because).map(plain).collect();
                 let everyday = word_files.last().and_then(|file| list_questions(file, &key).next());
@@ -74,6 +76,7 @@ impl SearchCorpus {
                 add(document, entry, &key, (number == 1).then_some(title), &text.join(" "));
             }
         }
+
         for (document, name) in (lessons.len()..).zip(examples::names()) {
             let title = say!("panel-example", name).to_string();
             let about = say!("panel-example-about", name).to_string();
@@ -95,6 +98,7 @@ pub async fn fetch_corpus(page: Page) {
     if store.read().language == language && !store.read().is_incomplete {
         return;
     }
+
     store.update(|corpus| *corpus = SearchCorpus { language, is_loading: true, ..SearchCorpus::default() });
     let rows = course::rows(&page).await;
     let mut is_incomplete = rows.is_err();
@@ -104,6 +108,7 @@ pub async fn fetch_corpus(page: Page) {
     }))
     .await;
     is_incomplete |= lessons.iter().any(Option::is_none);
+
     let mut word_files = Vec::new();
     // People use English terms in every language.
     for code in [LANGUAGES[0].code].into_iter().filter(|code| *code != language).chain([language]) {
@@ -111,7 +116,8 @@ pub async fn fetch_corpus(page: Page) {
         is_incomplete |= file.is_err();
         word_files.push(file.unwrap_or_default());
     }
-    // A change of the language meanwhile has mixed two of them.
+
+    // If the language changed during the downloads, the files are a mix of two.
     is_incomplete |= Language::spoken().code != language;
     if store.read().language == language {
         let loaded = SearchCorpus::new(&lessons.into_iter().flatten().collect::<Vec<_>>(), &word_files);

@@ -1,4 +1,5 @@
-//! What the palette finds: the questions that fit the run, the acts that are offered, lessons, examples and panels.
+//! Collects and orders the palette's results: questions about the run, commands, lessons, examples and
+//! panels.
 
 use super::corpus::{CorpusEntry, SearchCorpus};
 use crate::i18n::{Said, say};
@@ -15,9 +16,9 @@ const SHOWN_MAX: usize = 14;
 const CORPUS_MAX: usize = 5;
 /// From this many words on, a query is a sentence. Two Chinese characters count as a word.
 const SENTENCE_MIN: usize = 4;
-/// The acts that are offered before anything is typed.
+/// The commands suggested before anything is typed.
 const OFFERED: [&str; 3] = ["crash-leader", "partition", "keys"];
-/// The acts that make no sense from here, where time stands still and nothing is selected, and those that are found as panels.
+/// Commands that the palette omits: they make no sense from a dialog, or duplicate a panel's result.
 const LEFT_OUT: [&str; 11] = [
     "palette",
     "close",
@@ -32,7 +33,7 @@ const LEFT_OUT: [&str; 11] = [
     "show-search",
 ];
 
-/// Where a find leads.
+/// What choosing a result opens or runs.
 #[derive(Clone, PartialEq)]
 pub enum Goal {
     Ask(Asked),
@@ -44,17 +45,17 @@ pub enum Goal {
     Ever(usize),
 }
 
-/// Something that can be found.
+/// One result in the palette's list.
 #[derive(Clone, PartialEq)]
 pub struct Find {
     pub goal: Goal,
     pub label: String,
-    /// Of a step: its number and lesson.
+    /// For a lesson's step, its number and the lesson's title.
     pub place: Option<String>,
-    /// More words by which it is found.
+    /// Additional search keywords.
     more: String,
     pub key: &'static str,
-    /// Why it would do nothing now.
+    /// Why the command is unavailable now.
     pub why_not: Option<String>,
 }
 
@@ -84,7 +85,7 @@ impl Find {
         }
     }
 
-    /// An act, if it is offered now.
+    /// Builds the result for a command, unless the command is hidden.
     fn acts(scene: &Scene, act: &'static Do, on: On) -> Option<Find> {
         let look = act.look(scene, on)?;
         let hint = look.hint.map(String::from).unwrap_or_default();
@@ -92,21 +93,21 @@ impl Find {
             (Text::None, _) => act.in_the_list_of_keys(scene),
             (_, On::Server(server)) => {
                 let label = look.label?.to_string();
-                // Some name the server themselves.
+                // Some labels already name the server.
                 if label.ends_with(&server.to_string()) {
                     label
                 } else {
                     say!("palette-act-on", act = label, server).into()
                 }
             }
-            // Some buttons have only a sign on them.
+            // Prefer the screen reader's label, since some buttons show only a symbol.
             _ => look.spoken.or(look.label)?.into(),
         };
         let more = format!("{hint} {} {}", act.name, act.command);
         Some(Find { key: act.key, why_not: look.why_not, ..Find::new(Goal::Act(act, on), label, more) })
     }
 
-    /// What kind of thing it is, in a word.
+    /// Returns the label of the result's category.
     pub fn kind(&self) -> Said {
         let kind = match self.goal {
             Goal::Ask(Asked { question: questions::Question::Meaning(_), .. }) => "word",
@@ -120,7 +121,7 @@ impl Find {
     }
 }
 
-/// What is found for what was typed; before that, what is asked most now.
+/// Returns the results for a query, or suggestions for the current state if it is empty.
 pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
     let tank = scene.tank;
     if typed.trim().is_empty() {
@@ -128,6 +129,7 @@ pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
         let acts = acts::all().filter(|act| OFFERED.contains(&act.name));
         return asked.chain(acts.filter_map(|act| Find::acts(scene, act, On::All))).collect();
     }
+
     let mut all: Vec<Find> = Vec::new();
     let ids: Vec<_> = tank.with(|run| run.world().ids().collect());
     for act in acts::all().filter(|act| !LEFT_OUT.contains(&act.name)) {
@@ -139,6 +141,7 @@ pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
             Kind::Message | Kind::Way => {}
         }
     }
+
     all.extend(examples::names().map(|name| Find::from_entry(&CorpusEntry::Example(name))));
     all.extend(TABS.iter().enumerate().map(|(at, name)| {
         Find::new(Goal::Panel(at), say!("page-tab", name = *name), say!("palette-kind", kind = "panel"))
@@ -148,6 +151,7 @@ pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
             .enumerate()
             .map(|(at, label)| Find::new(Goal::Ever(at), label, say!("palette-ever"))),
     );
+
     let texts = all.iter().map(|find| format!("{} | {}", find.label, find.more));
     let found = |meant| match meant {
         Meant::Question(asked) => Find::asks(tank, asked),
@@ -167,6 +171,7 @@ fn merge(mut found: Vec<Find>, corpus: &SearchCorpus, typed: &str) -> Vec<Find> 
     let matches_well = |find: &&Find| {
         is_about_the_run || corpus.thesaurus.covers(&format!("{} {}", find.label, find.more), typed)
     };
+
     let rest = found.split_off(found.iter().take(most).take_while(matches_well).count());
     for find in corpus.search(typed).take(CORPUS_MAX).map(Find::from_entry).chain(rest) {
         if found.len() < SHOWN_MAX && found.iter().all(|other| other.goal != find.goal) {

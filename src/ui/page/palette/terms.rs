@@ -1,4 +1,4 @@
-//! Turns a text into the terms by which it is searched.
+//! Splits text into search terms, with stemming, synonyms and stop words.
 
 use crate::collections::Map;
 use wavetank_base::spelling::nearest;

@@ -1,6 +1,7 @@
-//! Which stored runs are deleted to make room. **A person's run makes room only for another run of a person.**
+//! Chooses which saved runs to delete when space is needed. **A user's run is evicted only for another run of
+//! the user.**
 //!
-//! Named runs always stay, and so do the `spared` ones, which some tab shows.
+//! Named runs are never evicted, nor are the `spared` ones, which are open in some tab.
 
 use crate::collections::sort_by_key;
 use crate::timeline::DOCUMENT;
@@ -8,7 +9,7 @@ use crate::timeline::shelf::{BYTES_MAX, Record, UNNAMED_MAX, UNTOUCHED_MAX};
 use crate::ui::tank::RunAuthor;
 use serde::Deserialize;
 
-/// What the database knows of a run without reading its document.
+/// A saved run's metadata, available without reading its document.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StoredRun {
     pub id: String,
@@ -17,7 +18,8 @@ pub struct StoredRun {
 }
 
 impl StoredRun {
-    /// A record without an author is the person's, unless it is known to have no actions.
+    /// Parses a stored record. One without an author counts as the user's, unless it is known to have no
+    /// actions.
     pub fn from_json(id: String, json: &str) -> StoredRun {
         #[derive(Deserialize)]
         struct AuthorField {
@@ -29,7 +31,8 @@ impl StoredRun {
         StoredRun { id, record, author: if is_generated { RunAuthor::Page } else { RunAuthor::Person } }
     }
 
-    /// The record with one more field. Serde's `flatten` would add its code to the page.
+    /// Serialises the record with an extra field for the author. Serde's `flatten` would make the page
+    /// larger.
     pub fn to_json(&self) -> String {
         let mut json = serde_json::to_string(&self.record).unwrap_or_default();
         json.pop();
@@ -49,7 +52,8 @@ pub fn select_surplus<'a>(runs: &'a [StoredRun], spared: &[String], author: RunA
     surplus
 }
 
-/// The runs to delete when the disk lacks `bytes`. None is a person's, since anything may have filled the disk.
+/// Selects generated runs to free `bytes`. The user's runs stay, since something else may have filled the
+/// disk.
 pub fn select_for_full_disk<'a>(runs: &'a [StoredRun], spared: &[String], bytes: u64) -> Vec<&'a StoredRun> {
     select_oldest(runs, spared, RunAuthor::Page, usize::MAX, bytes)
 }
@@ -82,7 +86,7 @@ mod tests {
     use super::RunAuthor::{Page, Person};
     use super::*;
 
-    /// Runs of one size, numbered from the oldest. The person's come first.
+    /// Creates runs of one size, numbered from the oldest. The user's come first.
     fn create_runs(own: u64, generated: u64, bytes: u64) -> Vec<StoredRun> {
         let create = |number: u64| StoredRun {
             id: number.to_string(),

@@ -1,13 +1,15 @@
-//! The [`Journal`] of the run that is shown, in two places outside of the tank: a copy in memory, which can be read
-//! after a panic, and the local storage, which is there after the tab has gone.
-//! **Each action is in both before it is done.** Nothing here waits for anything.
+//! The write-ahead [`Journal`] of the open run. One copy is in memory, where it can be read after a panic.
+//! The other is in local storage, which outlives the tab.
+//!
+//! **Each action is written to both before it is applied.** All writes are synchronous.
 
 use crate::sim::Action;
 use crate::timeline::{Document, Journal, Moment, Stamp, Stamped};
 use crate::ui::browser::prefs::storage;
 use std::cell::RefCell;
 
-/// Before the keys in local storage. Then come the run's name, a dot, and `whole`, `moment` or a line's number.
+/// The prefix of journal keys in local storage. It is followed by the run's id, a dot, and `whole`, `moment`
+/// or a line number.
 const KEYS: &str = "wavetank.journal.";
 
 #[derive(Default)]
@@ -28,22 +30,22 @@ thread_local! {
     static SHOWN: RefCell<ShownJournal> = RefCell::default();
 }
 
-/// Writes a line into local storage. Whether it is there now.
+/// Writes a journal line to local storage. Returns whether it was stored.
 fn write(what: &str, text: &str) -> bool {
     let id = id();
     !id.is_empty()
         && storage().is_some_and(|storage| storage.set_item(&format!("{KEYS}{id}.{what}"), text).is_ok())
 }
 
-/// Another run is shown. `line` is the number of the last line that its stored form contains; a run that is
-/// not `stored` as it is now is noted as a whole.
+/// Starts the journal of a newly opened run. `line` is the last line that the database has. Unless the run is
+/// `stored` as it is, the whole document is journalled.
 pub fn begin(id: &str, document: &Document, line: u64, stored: bool) {
     let at = document.branch().map(|branch| branch.recording.end).unwrap_or_default();
     let moment = Moment { at, events: document.open.events.unwrap_or_default() };
     restart(ShownJournal { id: id.into(), line, moment, ..ShownJournal::default() }, document, stored);
 }
 
-/// The branches of the run have changed, or another one of them is shown.
+/// Journals the whole document, after its branches changed or another one was opened.
 pub fn change(document: &Document) {
     restart(
         ShownJournal { id: id(), line: line(), moment: moment(), ..ShownJournal::default() },
@@ -58,12 +60,13 @@ fn restart(shown: ShownJournal, document: &Document, stored: bool) {
     let whole = (!stored).then(|| format!("{line} {document}"));
     SHOWN.set(ShownJournal { line, document, ..shown });
     if whole.is_some_and(|whole| !write("whole", &whole)) {
-        // Without room for the run, at least it is known that what follows belongs to another one.
+        // The document does not fit. Store its line number alone, so that later actions are not applied to an
+        // older document.
         write("whole", &line.to_string());
     }
 }
 
-/// The run that is shown.
+/// Returns the id of the open run.
 #[must_use]
 pub fn id() -> String {
     SHOWN.with_borrow(|shown| shown.id.clone())
@@ -75,7 +78,7 @@ pub fn line() -> u64 {
     SHOWN.with_borrow(|shown| shown.line)
 }
 
-/// Something is about to be done.
+/// Journals an action that is about to be applied.
 pub fn note(when: Stamp, action: &Action) {
     let line = line() + 1;
     let text = serde_json::to_string(&Stamped { when, action: action.clone() }).unwrap_or_default();
@@ -87,7 +90,7 @@ pub fn note(when: Stamp, action: &Action) {
     });
 }
 
-/// This moment is shown.
+/// Records the displayed moment, in memory only.
 pub fn passed(at: Stamp, events: u64) {
     SHOWN.with_borrow_mut(|shown| shown.moment = Moment { at, events });
 }
@@ -103,7 +106,7 @@ pub fn note_moment() {
     write("moment", &serde_json::to_string(&(line(), moment())).unwrap_or_default());
 }
 
-/// The run that is shown, as it was last noted. It is whole: nothing stored is needed.
+/// Rebuilds the open run from the in-memory journal alone.
 #[must_use]
 pub fn document() -> Option<Document> {
     if id().is_empty() {
@@ -117,9 +120,9 @@ pub fn document() -> Option<Document> {
     Some(journal.applied_to(None)?.0)
 }
 
-// What is in local storage, of this run and of others.
+// The journals of all runs in local storage.
 
-/// The keys of a run, without what they have in common.
+/// Lists a run's journal keys, without their prefix.
 fn keys(id: &str) -> Vec<String> {
     let prefix = format!("{KEYS}{id}.");
     all_keys().filter_map(|key| key.strip_prefix(&prefix).map(str::to_owned)).collect()
@@ -131,7 +134,7 @@ fn all_keys() -> impl Iterator<Item = String> {
     (0..count).filter_map(move |n| storage.as_ref()?.key(n).ok()?)
 }
 
-/// The runs of which there are lines.
+/// Lists the ids of the runs that have a journal.
 #[must_use]
 pub fn runs() -> Vec<String> {
     let id = |key: String| Some(key.strip_prefix(KEYS)?.rsplit_once('.')?.0.to_owned());
@@ -146,7 +149,7 @@ pub fn has_actions_after(id: &str, line: u64) -> bool {
     keys(id).iter().any(|key| key.parse().is_ok_and(|number: u64| number > line))
 }
 
-/// The lines of a run.
+/// Reads a run's journal from local storage.
 #[must_use]
 pub fn read(id: &str) -> Journal {
     let mut journal = Journal::default();
@@ -168,13 +171,13 @@ pub fn read(id: &str) -> Journal {
     journal
 }
 
-/// The line that the whole run in the journal goes up to.
+/// Returns the line number of the whole document in a run's journal.
 fn line_of_whole(id: &str) -> Option<u64> {
     let text = storage()?.get_item(&format!("{KEYS}{id}.whole")).ok()??;
     text.split(' ').next()?.parse().ok()
 }
 
-/// The run is stored up to this line: the lines up to it have done their work.
+/// Removes the journal's lines up to `line`, which the database now has.
 pub fn settle(id: &str, line: u64) {
     for key in keys(id) {
         let number = match key.as_str() {
@@ -188,14 +191,14 @@ pub fn settle(id: &str, line: u64) {
     }
 }
 
-/// The run is stored as a whole, or nobody wants it: its lines have done their work.
+/// Removes a run's whole journal, once the run is saved or deleted.
 pub fn forget(id: &str) {
     keys(id).iter().for_each(|key| forget_line(id, key));
 }
 
 fn forget_line(id: &str, key: &str) {
     if let Some(storage) = storage() {
-        // What can't be removed is ignored by its number.
+        // A leftover line is harmless: its number shows that it was applied.
         let _ = storage.remove_item(&format!("{KEYS}{id}.{key}"));
     }
 }

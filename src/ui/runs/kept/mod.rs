@@ -1,19 +1,19 @@
-//! Explore's run is kept as it goes.
+//! Saves Explore's run continuously in the browser.
 //!
 //! | where | what | when |
 //! |---|---|---|
-//! | memory and local storage (`journal`) | each action | before it is done |
-//! | | the moment | every second, and when the page is left or hidden |
-//! | IndexedDB (`store`) | the whole run | a moment after each action, at regular intervals while time goes by, when the page is left |
+//! | the journal, in memory and local storage | each action | before it is applied |
+//! | | the position | every second, and when the page is hidden or closed |
+//! | IndexedDB | the whole run | shortly after an action, periodically while playing, and when the page is closed |
 //!
-//! **So a tab that crashes loses no action, and of time at most a second, which a replay plays again.** What a
-//! browser has not yet written to the disk when the machine loses its power is the browser's.
+//! **A tab that crashes loses no action, and at most a second of its position.** A power failure can still
+//! lose what the browser has not written to disk.
 //!
-//! A run is shown by one tab at a time (`static/kept.js`); another tab that wants it gets a copy. Whatever tabs
-//! do, no tab overwrites what another has stored: that is looked at within the transaction that stores.
+//! A run is open in one tab at a time (`static/kept.js`), and other tabs get a copy. Each write checks, in
+//! the same transaction, that it overwrites no other tab's changes.
 //!
-//! A run of an earlier meaning is *protected* until it is known to run as it did: nothing is stored in its place
-//! and nothing noted; whoever goes on with it goes on in a copy.
+//! A run from an earlier version of the simulator is *protected* until it is known to replay identically: it
+//! is never overwritten, and continuing it makes a copy.
 
 pub mod eviction;
 mod journal;
@@ -44,13 +44,13 @@ use web_sys::Event;
 
 /// How long after an action the run is stored, so that a burst of actions is stored once.
 const SOON_MS: u32 = 100;
-/// How often the moment is noted.
+/// The interval at which the position is journalled.
 const TICK_MS: u32 = 1000;
-/// After this many ticks in which time went by, the run is stored as a whole.
+/// While time advances, the whole run is stored once in this many ticks.
 const TICKS_MAX: u32 = 15;
 /// After this many ticks, a write that has not ended is reported.
 const SLOW_TICKS: u32 = 10;
-/// How many of the runs that this tab has left it can go back to.
+/// How many previously open runs this tab remembers.
 const LEFT_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default)]
@@ -78,7 +78,7 @@ impl OpenRun {
 /// This tab's side of the database of runs.
 #[derive(Default)]
 struct RunDatabase {
-    /// Explore's tank, once the page has started.
+    /// Explore's run store, once the page has started.
     tank: Option<Tank>,
     shown: OpenRun,
     /// The run that is about to be shown, if it has a record already.
@@ -90,7 +90,7 @@ struct RunDatabase {
     is_protected: bool,
     /// Why the last attempt to store failed.
     trouble: Option<Trouble>,
-    /// Whose new run to make room for, once it is stored.
+    /// The author of a new run. Once that run is stored, surplus runs are evicted for it.
     room_for: Option<RunAuthor>,
     has_reported_eviction: bool,
     /// The journal's line and the virtual time of the last attempt to store.
@@ -104,7 +104,7 @@ thread_local! {
     static DATABASE: RefCell<RunDatabase> = RefCell::default();
 }
 
-/// `access` must not call the tank, which calls back into this module.
+/// Borrows the database. `access` must not call the run store, which calls back into this module.
 fn with<T>(access: impl FnOnce(&mut RunDatabase) -> T) -> T {
     DATABASE.with_borrow_mut(access)
 }
@@ -125,14 +125,14 @@ fn now_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// Keeps Explore's run.
+/// Saves Explore's run to the journal and IndexedDB.
 pub struct Kept;
 
 impl Keeper for Kept {
     fn begin(&self, document: &Document) {
         leave();
         let next = with(|database| database.next.take());
-        // Reopening or copying a run is no reason to delete one of the person's.
+        // Reopening or copying a run must not evict one of the user's.
         let author = if next.is_some() { RunAuthor::Page } else { RunAuthor::infer(document) };
         let shown = next.unwrap_or_else(|| OpenRun::new(Record::default(), author));
         let is_earlier = document.branch().is_some_and(|branch| branch.recording.semantics != SEMANTICS);
@@ -200,7 +200,7 @@ impl Keeper for Kept {
     }
 }
 
-/// The run that is shown, as it was last noted. It is available after a panic.
+/// Returns the open run as JSON, from the journal. Safe to call after a panic.
 #[must_use]
 pub fn document_json() -> Option<String> {
     journal::document().map(|document| document.to_json())
@@ -229,10 +229,13 @@ fn leave() {
     if is_untouched && !shown.is_stored && journal::moment().at == Stamp::default() {
         return release(shown.run, None);
     }
-    // Otherwise its journal begins anew when it is shown again, since the database may not have it by then.
+
+    // Only an unchanged, protected run is certainly in the database. Any other is journalled again when it is
+    // reopened.
     shown.is_stored = Kept.is_protected() && shown.is_settled();
     shown.run.record.line = journal::line();
     release(shown.run.clone(), (!shown.is_stored).then_some(document));
+
     with(|database| {
         database.left.push_front(shown);
         database.left.truncate(LEFT_MAX);
@@ -248,7 +251,7 @@ fn release(mut run: StoredRun, unstored: Option<Document>) {
     run.record.line = journal::line();
     spawn_local(async move {
         let is_stored = save_own(&mut run, &document).await.is_ok();
-        // Meanwhile it may be shown again.
+        // The run may have been reopened during the write.
         if journal::id() != run.id {
             if is_stored {
                 journal::forget(&run.id);
@@ -258,7 +261,7 @@ fn release(mut run: StoredRun, unstored: Option<Document>) {
     });
 }
 
-/// `explain` words the notice, given the copy's name.
+/// Continues the open run in a copy. `explain` makes the notice from the copy's name.
 fn continue_in_copy(tank: &Tank, original: OpenRun, explain: fn(&str) -> Said) {
     let StoredRun { record, author, .. } = original.run;
     let name = name_of_copy(&record.title(), &[]);
@@ -278,9 +281,10 @@ fn show(tank: &Tank, run: OpenRun, document: &Document) -> Result<(), String> {
     result.map_err(|why| why.to_string())
 }
 
-/// Starts to keep the run of Explore's tank, for as long as the tab lives.
+/// Starts saving Explore's run, for as long as the tab lives.
 pub fn install(tank: &Tank) {
     with(|database| database.tank = Some(tank.clone()));
+
     let flush = |_: &Event| {
         if !has_failed() {
             note_moment();
@@ -290,9 +294,10 @@ pub fn install(tank: &Tank) {
     };
     listen(&gloo_utils::window(), "pagehide", flush).forget();
     listen(&gloo_utils::document(), "visibilitychange", flush).forget();
+
     Interval::new(TICK_MS, tick).forget();
     resume::take_in_orphans();
-    // The run has opened, so a failure from now on is the first one.
+    // The run has opened, so reset the count of failed attempts.
     Timeout::new(SOON_MS, resume::note_success).forget();
 }
 
@@ -310,8 +315,10 @@ fn tick() {
     if has_failed() {
         return;
     }
+
     note_moment();
     resume::note_address();
+
     let is_due = with(|database| {
         database.ticks += 1;
         let (line, at_us) = database.stored_at;
@@ -320,6 +327,7 @@ fn tick() {
     if is_due {
         store_soon();
     }
+
     if with(|database| database.is_storing && database.ticks == SLOW_TICKS)
         && let Some(tank) = tank()
     {
@@ -331,7 +339,7 @@ fn store_soon() {
     if !with(|database| replace(&mut database.is_scheduled, true)) {
         let store = || {
             with(|database| database.is_scheduled = false);
-            // Otherwise waiting tasks would pile up behind a write that is stuck.
+            // Reschedule during a write, or tasks would pile up behind one that is stuck.
             if with(|database| database.is_storing) { store_soon() } else { spawn_local(store_now()) }
         };
         Timeout::new(SOON_MS, store).forget();
@@ -346,6 +354,7 @@ async fn store_now() {
     if has_failed() || Kept.is_protected() && shown().is_settled() {
         return;
     }
+
     note_moment();
     let Some(document) = tank().map(|tank| tank.document()).or_else(journal::document) else { return };
     let mut run = shown().run;
@@ -355,6 +364,7 @@ async fn store_now() {
         database.stored_at = (run.record.line, journal::moment().at.at_us);
         database.ticks = 0;
     });
+
     let trouble = save_own(&mut run, &document).await.err();
     let is_shown = journal::id() == run.id;
     let trouble_before = with(|database| {
@@ -368,6 +378,7 @@ async fn store_now() {
         }
         replace(&mut database.trouble, trouble)
     });
+
     match (trouble, tank()) {
         (None, _) if journal::line() != run.record.line => store_soon(),
         (Some(Trouble::Taken), Some(tank)) if is_shown => {
@@ -397,6 +408,7 @@ async fn save_own(run: &mut StoredRun, document: &Document) -> Result<(), Troubl
     if result != Err(Trouble::Full) {
         return result;
     }
+
     let mut spared = list_shown().await;
     spared.push(run.id.clone());
     evict(&eviction::select_for_full_disk(&list_runs().await?, &spared, run.record.bytes.max(1 << 20))).await;
@@ -406,7 +418,7 @@ async fn save_own(run: &mut StoredRun, document: &Document) -> Result<(), Troubl
 async fn list_runs() -> Result<Vec<StoredRun>, Trouble> {
     let read = |(id, json): (String, String)| {
         let mut run = StoredRun::from_json(id, &json);
-        // After a crash or on a full disk, only the journal knows that the person has acted.
+        // After a crash or on a full disk, only the journal shows that the user has acted.
         if run.author == RunAuthor::Page && journal::has_actions_after(&run.id, run.record.line) {
             run.author = RunAuthor::Person;
         }
@@ -415,7 +427,7 @@ async fn list_runs() -> Result<Vec<StoredRun>, Trouble> {
     Ok(store::records().await?.into_iter().map(read).collect())
 }
 
-/// The runs that this tab and the others show.
+/// Lists the runs that are open in any tab.
 async fn list_shown() -> Vec<String> {
     let mut ids = store::elsewhere().await;
     ids.push(journal::id());
@@ -428,6 +440,7 @@ async fn make_room(author: RunAuthor) {
     let surplus = eviction::select_surplus(&runs, &spared, author);
     evict(&surplus).await;
     store::tell();
+
     if surplus.iter().any(|run| run.author == RunAuthor::Person)
         && !with(|database| replace(&mut database.has_reported_eviction, true))
         && let Some(tank) = tank()

@@ -1,4 +1,4 @@
-//! A tab goes on with the run that it showed: after a reload, after a crash, in a duplicated tab.
+//! Restores a tab's run after a reload, after a crash, or in a duplicated tab.
 
 use super::eviction::StoredRun;
 use super::store::Trouble;
@@ -14,25 +14,25 @@ use crate::ui::tank::{RunAuthor, Tank, Tone};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-/// Where a tab remembers its run: the run's name, a space, and the address at that time.
+/// The session storage key for the tab's run. Its value is the run's id, a space, and the URL at that time.
 const SESSION: &str = "tab";
-/// How often in a row the run could not be shown.
+/// The session storage key for the number of consecutive failures to open the run.
 const TRIES: &str = "tries";
-/// So often it is tried.
+/// After this many failures, a new run starts instead.
 const TRIES_MAX: u32 = 2;
-/// How long one waits for another tab that may be just going (this very tab, when it is reloaded), in
-/// milliseconds.
+/// How long to wait for a run's lock. Its holder may be closing, as this tab's previous page is during a
+/// reload.
 const PATIENCE_MS: u32 = 700;
 
-/// How long it is said that a run goes on, in milliseconds.
+/// How long the notice about a restored run is shown.
 const SAID_MS: u32 = 8000;
 
-/// A tab that remembers nothing begins anew; its run is in the list.
+/// Returns the session storage. Without one, a reload starts a new run, and the old one stays in the list.
 fn storage() -> BrowserStorage {
     BrowserStorage(gloo_utils::window().session_storage().ok().flatten())
 }
 
-/// What of the page's address says which run is wanted.
+/// Returns the URL's query and fragment, which identify the requested run.
 fn asked() -> String {
     address::query() + &address::hash()
 }
@@ -61,7 +61,7 @@ pub fn of_history() -> Option<String> {
     history()?.state().ok()?.as_string()
 }
 
-/// Puts the setup of Explore's run into the address. Does nothing for another tank.
+/// Puts the setup of Explore's run into the URL. Does nothing for a lesson's run.
 pub fn name_address(tank: &Tank) {
     if super::tank().as_ref() != Some(tank) {
         return;
@@ -71,8 +71,8 @@ pub fn name_address(tank: &Tank) {
     note_session();
 }
 
-/// The run that this tab showed, unless its address asks for another one now; or the run that was left here. A page inside
-/// another one always begins as its address says: all frames of a tab share its memory.
+/// Returns the id of the run to resume: the tab's last run if the URL is unchanged, or else the run of this
+/// history entry. An embedded page never resumes, since all frames of a tab share its session storage.
 #[must_use]
 pub fn session() -> Option<String> {
     let now = asked();
@@ -85,19 +85,19 @@ pub fn session() -> Option<String> {
 fn shown_last(now: &str) -> Option<String> {
     let noted = storage().get(SESSION)?;
     let (id, address_then) = noted.split_once(' ')?;
-    // What a failed page links to is the page without what follows the `#`.
+    // The panic screen's reload link drops the URL's fragment.
     let after_failure = tries() > 0 && address_then.split('#').next() == Some(now);
     (!id.is_empty() && (address_then == now || after_failure)).then(|| id.to_owned())
 }
 
-/// Another failure of the run that is shown.
+/// Counts one more failure of the open run.
 pub fn note_failure() {
-    // Of the moment as well, which nobody notes from now on.
+    // Save the position too, since the timer stops doing so after a panic.
     journal::note_moment();
     storage().set(TRIES, &(tries() + 1).to_string());
 }
 
-/// The run is shown, and runs.
+/// Resets the failure count, once the run has opened.
 pub fn note_success() {
     storage().set(TRIES, "0");
 }
@@ -106,23 +106,21 @@ fn tries() -> u32 {
     storage().get(TRIES).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
-/// A run to go on with.
+/// A saved run that is ready to be reopened.
 pub struct Resumed {
     pub(super) run: OpenRun,
     pub document: Document,
-    /// What to say when it is shown.
+    /// The notice to show when the run opens.
     pub sentence: String,
 }
 
-/// Finds the run that this tab showed.
-///
-/// # Errors
-/// A sentence that says why there is none.
+/// Loads the tab's previous run, or a copy if another tab has it open. An error is a message for the user.
 pub async fn resume(id: String) -> Result<Resumed, String> {
     if tries() >= TRIES_MAX {
         note_success();
         return Err(say!("run-failed-again").into());
     }
+
     note_failure();
     let free = store::hold(&id, PATIENCE_MS).await;
     let loaded = load(&id).await.map_err(|why| match why {
@@ -133,10 +131,10 @@ pub async fn resume(id: String) -> Result<Resumed, String> {
     Ok(if free { own(loaded).await } else { copy(loaded) })
 }
 
-/// The tab's own run.
+/// Makes this tab the owner of a saved run.
 pub(super) async fn own(loaded: Loaded) -> Resumed {
     let Loaded { mut run, document, as_stored } = loaded;
-    // From now on it is this load of the page that stores it.
+    // Take over the record, so that later writes from this page succeed.
     let result = match as_stored {
         true => store::store(&run.id, &run.to_json(), None, true).await,
         false => save(&mut run, &document, true).await,
@@ -155,25 +153,22 @@ pub(super) fn copy(loaded: Loaded) -> Resumed {
     Resumed { run: OpenRun { is_copy: true, ..run }, document, sentence }
 }
 
-/// Why a run can't be had.
+/// Why a saved run could not be loaded.
 pub(super) enum Unread {
-    /// The storage.
     Trouble(Trouble),
-    /// It is not there.
     Gone,
-    /// It is there, and can't be read.
     Text(DocumentError),
 }
 
-/// A kept run, brought up to date by its journal.
+/// A saved run with its journal applied.
 pub(super) struct Loaded {
     pub run: StoredRun,
     pub document: Document,
-    /// Whether the journal had nothing that is not in the storage.
+    /// Whether the database already had everything in the journal.
     pub as_stored: bool,
 }
 
-/// Reads a kept run.
+/// Loads a saved run, and applies its journal.
 pub(super) async fn load(id: &str) -> Result<Loaded, Unread> {
     let run = list_runs().await.map_err(Unread::Trouble)?.into_iter().find(|run| run.id == id);
     let mut run = run.unwrap_or_else(|| StoredRun { id: id.into(), ..StoredRun::default() });
@@ -182,6 +177,7 @@ pub(super) async fn load(id: &str) -> Result<Loaded, Unread> {
         Some(text) => Some((Document::from_text(text).map_err(Unread::Text)?, run.record.line)),
         None => None,
     };
+
     let (document, line) = journal::read(id).applied_to(stored.clone()).ok_or(Unread::Gone)?;
     let as_stored =
         stored.is_some_and(|(stored, known)| known == line && stored.branches == document.branches);
@@ -192,7 +188,7 @@ pub(super) async fn load(id: &str) -> Result<Loaded, Unread> {
     Ok(Loaded { run, document, as_stored })
 }
 
-/// Runs of tabs that have gone in the middle of something: their journals are put into their runs.
+/// Merges the journals that closed or crashed tabs left behind into their saved runs.
 pub(super) fn take_in_orphans() {
     spawn_local(async {
         let elsewhere = store::elsewhere().await;
@@ -223,15 +219,15 @@ async fn take_in(id: &str) {
                 journal::forget(id);
             }
         }
-        // Lines that belong to no run.
+        // The journal belongs to no run.
         Err(Unread::Gone) => journal::forget(id),
-        // Perhaps another time, or another version of the page.
+        // Keep the journal: a later attempt or version may be able to read the run.
         Err(_) => {}
     }
 }
 
-/// Shows a run that goes on, paused where it was. If it can't be shown, says so, and begins a new one of the
-/// same setup.
+/// Opens a resumed run, paused where it was left. If that fails, shows the error and starts a new run with
+/// the same setup.
 #[must_use]
 pub fn go_on(resumed: Resumed) -> Option<Tank> {
     let recording = &resumed.document.branch()?.recording;

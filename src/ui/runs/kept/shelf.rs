@@ -1,5 +1,5 @@
-//! What can be done with kept runs: open, rename, copy, delete and bring back, save as a file, add from files.
-//! An error is a sentence for the user.
+//! Operations on the list of saved runs: open, rename, duplicate, delete, restore, download and import.
+//! Errors are messages for the user.
 
 use super::eviction::StoredRun;
 use super::resume::{self, Loaded, Unread, load};
@@ -12,31 +12,29 @@ use crate::ui::browser::files;
 use crate::ui::tank::{RunAuthor, Tank, Tone};
 use web_sys::File;
 
-/// Where a run is shown.
+/// Which browser tab has a run open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// In this tab.
     Here,
     /// In another tab.
     Elsewhere,
-    /// In none.
     Nowhere,
 }
 
-/// A run of the list.
+/// A row of the list of saved runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// Its name in the storage.
+    /// The run's key in the database.
     pub id: String,
-    /// What is said of it.
+    /// The run's name, size and other metadata.
     pub record: Record,
-    /// Where it is shown.
     pub place: Place,
-    /// Why it can't be read, if it can't.
+    /// Why the run is unreadable, if it is.
     pub broken: Option<String>,
 }
 
-/// All kept runs, the latest first.
+/// Lists all saved runs, latest first.
 pub async fn entries() -> Result<Vec<Entry>, Trouble> {
     store_now().await;
     let elsewhere = store::elsewhere().await;
@@ -49,7 +47,7 @@ pub async fn entries() -> Result<Vec<Entry>, Trouble> {
         } else {
             Place::Nowhere
         };
-        // A run of this version was whole when it was stored. Of others nobody knows before they are read.
+        // Runs in the current format were valid when stored. Others must be parsed to find out.
         let broken = if record.version == DOCUMENT { None } else { why_broken(&id).await? };
         entries.push(Entry { id, record, place, broken });
     }
@@ -62,7 +60,7 @@ async fn why_broken(id: &str) -> Result<Option<String>, Trouble> {
     Ok(Document::from_text(&text).err().map(|why| why.to_string()))
 }
 
-/// Reads a run that something is to be done with.
+/// Loads a run, turning errors into messages.
 async fn read(id: &str) -> Result<Loaded, String> {
     load(id).await.map_err(|why| match why {
         Unread::Trouble(trouble) => trouble.sentence(),
@@ -71,10 +69,7 @@ async fn read(id: &str) -> Result<Loaded, String> {
     })
 }
 
-/// Shows a kept run; a copy of it, if another tab shows it.
-///
-/// # Errors
-/// A sentence that says why it can't be shown; what was shown stays.
+/// Opens a saved run, or a copy if another tab has it open. On an error, the current run stays open.
 pub async fn open(tank: &Tank, id: &str) -> Result<(), String> {
     if id == journal::id() {
         return Ok(());
@@ -97,12 +92,12 @@ pub async fn open(tank: &Tank, id: &str) -> Result<(), String> {
     shown
 }
 
-/// A name as it can stand in a document.
+/// Trims a name to the length that a document allows.
 fn clipped(name: &str) -> String {
     name.trim().chars().take(NAME_MAX).collect()
 }
 
-/// Names a run. Without a name it is again one of those that make room.
+/// Renames a run. An empty name makes it evictable again.
 pub async fn rename(tank: &Tank, id: &str, name: &str) -> Result<(), String> {
     crate::ui::browser::prefs::persist();
     let name = clipped(name);
@@ -124,29 +119,28 @@ async fn put(mut run: StoredRun, document: &Document) -> Result<(), String> {
     Ok(())
 }
 
-/// Makes a copy of a run, next to it.
+/// Saves a copy of a run, under a name that is not in `taken`.
 pub async fn duplicate(id: &str, taken: &[String]) -> Result<(), String> {
     let Loaded { run, document, .. } = read(id).await?;
     keep_new(&Document { name: name_of_copy(&run.record.title(), taken), ..document }).await
 }
 
-/// A run that was deleted, so that it can be brought back.
+/// A deleted run, kept in memory for undo.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Deleted {
     id: String,
     record: serde_json::Value,
     text: String,
-    /// What it was called.
     pub title: String,
 }
 
-/// The runs that this tab deleted last, all at once, if they were not brought back; and how often it has deleted any.
+/// Returns the runs of the latest deletion that can be undone, and the number of such deletions.
 #[must_use]
 pub fn deleted() -> (Vec<Deleted>, usize) {
     with(|database| (database.deleted.last().cloned().unwrap_or_default(), database.deleted.len()))
 }
 
-/// Deletes runs, each given with its title. What was deleted before one that can't be stays deleted.
+/// Deletes runs, given as (id, title). If one fails, the others are still deleted.
 pub async fn delete(runs: Vec<(String, String)>) -> Result<(), String> {
     let mut deleted = Vec::new();
     let mut result = Ok(());
@@ -174,10 +168,7 @@ async fn remove(id: &str, title: String) -> Result<Deleted, String> {
     Ok(Deleted { id: id.to_owned(), record, text, title })
 }
 
-/// Brings deleted runs back, as they were.
-///
-/// # Errors
-/// A sentence that says why not; they can still be brought back then.
+/// Restores deleted runs. After an error, this can be tried again.
 pub async fn bring_back(deleted: &[Deleted]) -> Result<(), String> {
     for run in deleted {
         let result = store::store(&run.id, &run.record.to_string(), Some(&run.text), true).await;
@@ -188,7 +179,7 @@ pub async fn bring_back(deleted: &[Deleted]) -> Result<(), String> {
     Ok(())
 }
 
-/// Hands all runs to the person as one file, with one run on each line; those that can't be read as they are stored.
+/// Downloads all runs as one file, with one run per line. Unreadable runs are written as stored.
 pub async fn export_all() -> Result<(), String> {
     store_now().await;
     let mut lines = String::new();
@@ -203,7 +194,7 @@ pub async fn export_all() -> Result<(), String> {
     files::offer(&lines, "wavetank-runs.ndjson").map_err(|_| say!("run-not-saved").into())
 }
 
-/// Hands a run to the person as a file; one that can't be read, just as it is stored.
+/// Downloads a run as a file. An unreadable run is written as stored.
 pub async fn export(id: &str, title: &str) -> Result<(), String> {
     let text = match load(id).await {
         Ok(loaded) => loaded.document.to_json(),
@@ -214,7 +205,7 @@ pub async fn export(id: &str, title: &str) -> Result<(), String> {
     files::offer(&text, &file_name(title)).map_err(|_| say!("run-not-saved").into())
 }
 
-/// A title as a name of a file.
+/// Turns a title into a safe file name.
 fn file_name(title: &str) -> String {
     let plain = |c: char| if c.is_alphanumeric() || "-_.".contains(c) { c } else { '-' };
     let name: String = title.chars().take(60).map(plain).collect();
@@ -230,7 +221,7 @@ pub async fn read_file(file: &File) -> Result<String, String> {
     files::text(file, TEXT_MAX).await.map_err(String::from)
 }
 
-/// The runs in a file. Those without a name get the file's.
+/// Parses the runs in a file. Unnamed runs are named after the file.
 pub fn parse_runs(file: &str, text: &str) -> impl Iterator<Item = Result<Document, String>> {
     runs_in(text).into_iter().map(|text| {
         let mut document = Document::from_text(text).map_err(|why| why.to_string())?;
@@ -245,12 +236,12 @@ fn create_named(document: &Document) -> OpenRun {
     OpenRun::new(Record { name: document.name.clone(), kept: true, ..Record::default() }, RunAuthor::Person)
 }
 
-/// Adds a run that stays until it is deleted, and shows it in Explore's tank.
+/// Adds a run that is never evicted, and opens it.
 pub fn open_new(tank: &Tank, document: &Document) -> Result<(), String> {
     show(tank, create_named(document), document).map(|()| resume::name_address(tank))
 }
 
-/// Adds a run that stays until it is deleted.
+/// Adds a run that is never evicted.
 pub async fn keep_new(document: &Document) -> Result<(), String> {
     put(create_named(document).run, document).await
 }

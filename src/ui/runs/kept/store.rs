@@ -1,4 +1,4 @@
-//! The browser's storage of runs, and the other tabs: `static/kept.js`, in our own types.
+//! Bindings to `static/kept.js`: the IndexedDB database of runs, and the locks shared with other tabs.
 
 use crate::i18n::say;
 use crate::ui::browser::files::get;
@@ -26,12 +26,12 @@ extern "C" {
     fn js_listen(callback: &JsValue) -> Result<(), JsValue>;
 }
 
-/// Why the storage did not do something.
+/// Why an operation on the database failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
     /// The browser lets the page store nothing, or its storage is broken.
     Denied,
-    /// There is no room for more.
+    /// The storage quota is exceeded.
     Full,
     /// Another tab has stored this run since.
     Taken,
@@ -46,7 +46,7 @@ impl Trouble {
         }
     }
 
-    /// What to say of it.
+    /// Returns the error as a message for the user.
     #[must_use]
     pub fn sentence(self) -> String {
         let trouble = match self {
@@ -58,13 +58,13 @@ impl Trouble {
     }
 }
 
-/// Stores a run, with its text unless only the record has changed. With `seize` it becomes this page's; without,
-/// a run that another page has stored since is left alone.
+/// Stores a run's record, and its document if `text` is given. Fails if another tab has stored the run since,
+/// unless `seize` takes it over.
 pub async fn store(id: &str, record: &str, text: Option<&str>, seize: bool) -> Result<(), Trouble> {
     js_store(id, record, text, seize).await.map(drop).map_err(Trouble::of)
 }
 
-/// The names and records (JSON) of all runs.
+/// Returns the id and the JSON record of every run.
 pub async fn records() -> Result<Vec<(String, String)>, Trouble> {
     let all = js_records().await.map_err(Trouble::of)?;
     let pair = |pair: JsValue| {
@@ -79,33 +79,34 @@ pub async fn text(id: &str) -> Result<Option<String>, Trouble> {
     js_text(id).await.map(|text| text.as_string()).map_err(Trouble::of)
 }
 
-/// Removes a run.
 pub async fn remove(id: &str) -> Result<(), Trouble> {
     js_remove(id).await.map(drop).map_err(Trouble::of)
 }
 
-/// The runs that other tabs show; none, where that can't be found out.
+/// Lists the runs open in other tabs. Empty if the browser cannot tell.
 pub async fn elsewhere() -> Vec<String> {
     let all: js_sys::Array = js_elsewhere().await.and_then(JsCast::dyn_into).unwrap_or_default();
     all.iter().filter_map(|id| id.as_string()).collect()
 }
 
-/// Holds a run for this tab. Whether no other tab has it; waits so long for one that is just going.
+/// Locks a run for this tab, waiting up to `ms` for another tab to release it. Returns whether it got the
+/// lock.
 pub async fn hold(id: &str, ms: u32) -> bool {
     js_hold(id, ms).await.is_ok_and(|held| held != JsValue::FALSE)
 }
 
-/// Lets go of a run. Where nothing can be held, nothing has to be let go.
+/// Releases a run's lock, if this tab holds it.
 pub fn release(id: &str) {
     let _ = js_release(id);
 }
 
-/// Tells the other tabs that the list has changed. Where they can't be told, they read it when it is opened.
+/// Tells other tabs that the list has changed. If that fails, they see the change when they next open the
+/// list.
 pub fn tell() {
     let _ = js_tell();
 }
 
-/// Calls back when another tab has changed the list; the one before is no longer called.
+/// Sets the function to call when another tab changes the list, replacing the previous one.
 pub fn listen(callback: &JsValue) {
     let _ = js_listen(callback);
 }

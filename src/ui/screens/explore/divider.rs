@@ -1,5 +1,5 @@
-//! The line that resizes the rail, by pointer or by the arrow keys. Its position is remembered. At the edge it folds the rail to
-//! icons, until there is something new to show in it.
+//! The divider that resizes the sidebar, by pointer or arrow keys. Its position is stored. Dragged to the
+//! edge, it collapses the sidebar to icons until there is something new to show.
 
 use super::topics;
 use crate::i18n::say;
@@ -11,11 +11,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
-/// The rail's width at first, in CSS pixels.
+/// The sidebar's default width, in CSS pixels.
 const USUAL: i32 = 368;
-/// Narrower than this, the rail is folded away.
+/// The minimum width of the open sidebar.
 const LEAST: i32 = 224;
-/// How far an arrow key moves the line.
+/// How far an arrow key moves the divider.
 const STEP: i32 = 32;
 
 /// The icon of each of [`PLACES`]: lines of text, a book, a fork, and three servers.
@@ -26,17 +26,19 @@ const ICONS: [&str; PLACES.len()] = [
     "M8 2h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM9 6l-5 7M11 6l5 7M6 15h8",
 ];
 
-/// The rail's width for a line that stands `pixels` from the right edge of a page this wide. The stage keeps half of the page.
+/// Returns the sidebar's width for a divider `pixels` from the right edge: 0 if collapsed, and at most half
+/// of the `page` width.
 fn width_for(pixels: i32, page: i32) -> i32 {
     if pixels < LEAST / 2 { 0 } else { pixels.clamp(LEAST, (page / 2).max(LEAST)) }
 }
 
-/// The element around a line or a handle.
+/// Returns a node's parent element.
 pub fn parent(line: &NodeRef) -> Option<HtmlElement> {
     line.cast::<Element>()?.parent_element()?.dyn_into().ok()
 }
 
-/// The rail's width, and a way to change it. The style sheet has it as `--rail`, around the line.
+/// Returns the sidebar's width and its setter. The width is applied as the CSS variable `--rail` on the
+/// divider's parent.
 #[hook]
 fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
     let width = use_state_eq(|| prefs::read("rail").and_then(|text| text.parse::<i32>().ok()));
@@ -44,11 +46,12 @@ fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
     use_effect_with(*width, move |width| {
         let style = parent(&shown).map(|parent| parent.style());
         if let (Some(style), Some(width)) = (&style, width) {
-            // Without it the rail keeps its width.
+            // If this fails, the sidebar keeps its width.
             let _ = style.set_property("--rail", &format!("{width}px"));
         }
         move || drop(style.map(|style| style.remove_property("--rail")))
     });
+
     let setter = width.setter();
     let set = move |pixels: i32| {
         let width = width_for(pixels, parent(&line).map_or(0, |layout| layout.client_width()));
@@ -58,11 +61,12 @@ fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
     (width.unwrap_or(USUAL), Callback::from(set))
 }
 
-/// The line between picture and rail.
+/// The draggable divider between the picture and the sidebar.
 #[component]
 pub fn RailDivider() -> Html {
     let (page, line) = (use_page(), use_node_ref());
     let (now, set) = use_width(&line);
+
     let shown = (page.tabs_asked, (*use_page_view(topics::open)).clone());
     let before = use_mut_ref(|| shown.clone());
     let unfold = set.clone();
@@ -73,9 +77,10 @@ pub fn RailDivider() -> Html {
             unfold.emit(USUAL);
         }
     });
+
     let onpointerdown = |event: PointerEvent| {
         if let Some(line) = event.target_dyn_into::<Element>() {
-            // A pointer that can't be captured moves the line only while it is above it.
+            // Without pointer capture, dragging works only while the pointer is over the divider.
             let _ = line.set_pointer_capture(event.pointer_id());
         }
     };
@@ -84,6 +89,7 @@ pub fn RailDivider() -> Html {
             set.emit(layout.client_width() - event.client_x());
         }
     });
+
     let toggled = if now == 0 { USUAL } else { 0 };
     let ondblclick = set.reform(move |_: MouseEvent| toggled);
     let onkeydown = move |event: KeyboardEvent| {
@@ -97,6 +103,7 @@ pub fn RailDivider() -> Html {
         event.prevent_default();
         event.stop_propagation();
     };
+
     let icon = |place: usize| {
         let (page, name) = (page.clone(), say!("page-place", name = PLACES[place].0).to_string());
         let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(page.left[place]));
@@ -106,6 +113,7 @@ pub fn RailDivider() -> Html {
             </button>
         }
     };
+
     html! {
         <>
             <div ref={line} class={classes!("divider", (now == 0).then_some("folded"))} role="separator" tabindex="0" aria-orientation="vertical"

@@ -1,4 +1,4 @@
-//! The first screen: the picture, one sentence, and the few things to do. The tools open around it.
+//! The Explore screen: the cluster, a caption and a few controls. The tools open around them.
 
 mod divider;
 mod rail;
@@ -50,7 +50,7 @@ fn draw_tabs() -> Html {
     html! { <><Tabs {panels} /><Notices /></> }
 }
 
-/// The first screen. With the tools open, they have the clock and the notices.
+/// The Explore screen. While the tools are open, the playback controls and notices move into them.
 #[component]
 pub fn ExploreScreen() -> Html {
     let page = use_page();
@@ -59,7 +59,7 @@ pub fn ExploreScreen() -> Html {
     let (tools, tab, diagram) = (page.tools, page.tab, page.diagram_open);
     let story = move |_: MouseEvent| page.dispatch(Change::Tab(STORY));
     html! {
-        // The picture never leaves the screen: what explains it stands beside it, or in one sentence below it.
+        // The picture always stays visible. Explanations go beside it, or in the caption below.
         <main class={classes!("layout", tools.then_some("workbench"))} id="main">
             <div class="explore">
                 <div class={classes!("scene", diagram.then_some("shared"))}>

@@ -1,5 +1,5 @@
-//! What explains, beside the stage. On a phone it is a sheet over the foot of the page, which stands at one of three
-//! heights: only the names of the panels, half of the page, or all of it.
+//! The sidebar with explanations and details. On a phone it is a bottom sheet with three heights: tab names
+//! only, half the page, or all of it.
 
 use super::divider::parent;
 use super::topics::{self, Back};
@@ -18,7 +18,7 @@ use web_sys::{Element, PointerEvent};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// How high the sheet stands.
+/// The resting heights of the bottom sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stop {
     Low,
@@ -27,7 +27,7 @@ enum Stop {
 }
 
 impl Stop {
-    /// Its name in the style sheet, which knows the height.
+    /// The value of `data-stop`, from which the style sheet sets the height.
     fn name(self) -> &'static str {
         match self {
             Stop::Low => "low",
@@ -36,7 +36,7 @@ impl Stop {
         }
     }
 
-    /// Where a sheet that was let go comes to rest; its height is a part of the page's.
+    /// Returns the height to snap to, for a sheet released at this fraction of the page's height.
     fn nearest(part: f64) -> Stop {
         match part {
             ..0.25 => Stop::Low,
@@ -45,7 +45,7 @@ impl Stop {
         }
     }
 
-    /// Where the handle brings it.
+    /// Returns the height after a tap on the handle.
     fn next(self) -> Stop {
         match self {
             Stop::Low => Stop::Half,
@@ -55,14 +55,14 @@ impl Stop {
     }
 }
 
-/// Brings the sheet up to where it can be read.
+/// Raises a collapsed sheet to half height.
 fn raise(stop: &UseStateHandle<Stop>) {
     if **stop == Stop::Low {
         stop.set(Stop::Half);
     }
 }
 
-/// A finger that moves the sheet.
+/// A drag of the bottom sheet in progress.
 #[derive(Clone, Copy)]
 struct Held {
     from_y: f64,
@@ -70,10 +70,10 @@ struct Held {
     moved: bool,
 }
 
-/// The shortest way by which a finger means to move something, in CSS pixels.
+/// The distance beyond which a touch counts as a drag, in CSS pixels.
 const MOVED: f64 = 6.0;
 
-/// The panels that explain, with the handle of their sheet. The first frame needs none of them.
+/// The sidebar's panels other than the tabs, and the handle of the bottom sheet.
 #[component]
 pub fn Explains() -> Html {
     let is_recording = use_page().is_recording;
@@ -84,7 +84,7 @@ pub fn Explains() -> Html {
             <Handle />
             <Back />
             <StartState />
-            // It comes first, so that its buttons do not move when a property is violated.
+            // The walkthrough comes first, so that its buttons do not move when a violation appears.
             <PlaybackPanel />
             <Broken />
             <ShrinkPanel />
@@ -112,7 +112,7 @@ pub fn List(props: &ChildrenProps) -> Html {
     }
 }
 
-/// Raises the sheet for whatever is chosen or happens to be explained, and for a tab that is asked for.
+/// Raises the sheet when a new topic opens or a tab is requested.
 #[hook]
 fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     let page = use_page();
@@ -120,15 +120,16 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     let (raised, place, before) = (stop.clone(), place.clone(), use_mut_ref(Rc::default));
     use_effect_with(told, move |told| {
         let before = before.replace(Rc::clone(told));
-        // A topic that closes is no reason.
+        // Raise the sheet for topics that open, not for those that close.
         if told.iter().any(|topic| !before.contains(topic)) {
             raise(&raised);
         }
-        // Scrolling makes the browser lay out the page at once.
+        // Scroll only on a change, since scrolling forces a layout.
         if let Some(sheet) = parent(&place).filter(|_| before != *told) {
             sheet.set_scroll_top(0);
         }
     });
+
     let (raised, before) =
         (stop.clone(), use_mut_ref(|| if page.tab == STORY { page.tabs_asked } else { 0 }));
     use_effect_with(page.tabs_asked, move |asked| {
@@ -138,7 +139,7 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     });
 }
 
-/// Brings the sheet to its heights, which the style sheet knows by the rail's `data-stop`.
+/// The handle that resizes the bottom sheet, by tap or drag.
 #[component]
 fn Handle() -> Html {
     let (tank, stop) = (use_tank(), use_state_eq(|| Stop::Low));
@@ -148,15 +149,17 @@ fn Handle() -> Html {
     use_effect_with((*stop, place.clone()), |(stop, place)| {
         parent(place).iter().for_each(|sheet| dom::set_attribute(sheet, "data-stop", stop.name()));
     });
+
     let onpointerdown = clone!([held, place], move |event: PointerEvent| {
         let Some(sheet) = parent(&place) else { return };
         if let Some(handle) = event.target_dyn_into::<Element>() {
-            // A pointer that can't be captured moves the sheet only while it is above the handle.
+            // Without pointer capture, dragging works only while the pointer is over the handle.
             let _ = handle.set_pointer_capture(event.pointer_id());
         }
         let (from_y, height) = (f64::from(event.client_y()), f64::from(sheet.offset_height()));
         held.replace(Some(Held { from_y, height, moved: false }));
     });
+
     let onpointermove = clone!([held, place], move |event: PointerEvent| {
         let (Some(held), Some(sheet)) = (&mut *held.borrow_mut(), parent(&place)) else { return };
         let up = held.from_y - f64::from(event.client_y());
@@ -165,6 +168,7 @@ fn Handle() -> Html {
             dom::set_style(&sheet, "height", &format!("{}px", (held.height + up).max(0.0)));
         }
     });
+
     let onpointerup = clone!([held, stop, place], move |_: PointerEvent| {
         let Some(sheet) = parent(&place) else { return };
         let moved = held.borrow().is_some_and(|held| held.moved);
@@ -174,7 +178,8 @@ fn Handle() -> Html {
         }
         dom::set_style(&sheet, "height", "");
     });
-    // The click that ends a movement means nothing.
+
+    // Ignore the click that ends a drag.
     let onclick = clone!([stop], move |_: MouseEvent| {
         if !held.take().is_some_and(|held| held.moved) {
             stop.set(stop.next());
@@ -182,11 +187,12 @@ fn Handle() -> Html {
     });
     let lower = clone!([stop, place], move |_: MouseEvent| {
         stop.set(Stop::Low);
-        // So that selecting the same thing raises the sheet again.
+        // Clear the selection, so that selecting the same item raises the sheet again.
         tank.select(None);
-        // This button goes away. If the handle takes no focus, the page has it.
+        // This button is about to disappear, so move the focus to the handle.
         dom::focus(place.cast());
     });
+
     html! {
         <>
             <button ref={place} type="button" class="rail-handle" aria-expanded={(*stop != Stop::Low).to_string()} aria-label={say!("page-rail-handle").to_string()}

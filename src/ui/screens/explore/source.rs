@@ -1,8 +1,8 @@
-//! Reads from the run which acts the first screen offers.
+//! Chooses which cluster commands Explore shows while the tools are closed.
 
 use crate::ui::tank::Tank;
 
-/// Of the acts on the cluster, those that make sense now.
+/// Returns the names of the cluster commands that are relevant to the run's current state.
 pub fn sensible(tank: &Tank) -> Vec<&'static str> {
     let (stopped, cut, manual) = tank.with(|run| {
         let world = run.world();

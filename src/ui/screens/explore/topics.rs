@@ -1,6 +1,8 @@
-//! The rail shows one topic at a time: the one that came up last. A button leads back through the others that are still open.
+//! Chooses the one topic that the sidebar shows: the most recent. A button leads back through the other open
+//! topics.
 //!
-//! All open panels stay mounted, so they keep their state. `static/rail.css` hides them according to the rail's `data-topic`.
+//! All open panels stay mounted, so they keep their state. The style sheet hides them according to the
+//! sidebar's `data-topic`.
 
 use crate::i18n::say;
 use crate::ui::browser::dom;
@@ -15,7 +17,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Something that the rail can show. A topic whose value changes comes up again.
+/// Something that the sidebar can show. A topic comes to the front again when its value changes.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Topic {
     /// The chosen tab, and how often one was asked for.
@@ -35,7 +37,7 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// Its name in the style sheet and the catalogue.
+    /// The topic's name in the style sheet and the catalogue.
     fn name(&self) -> &'static str {
         match self {
             Topic::Tab(_) => "tab",
@@ -69,8 +71,8 @@ pub fn open(tank: &Tank, page: &Page) -> Vec<Topic> {
     topics.into_iter().flatten().collect()
 }
 
-/// Whether the rail shows the details of what is selected. Unless they are asked for, a server, message or entry has only its
-/// actions, in the picture.
+/// Whether the sidebar shows the selection's details. Until the user asks for them, a server, message or
+/// entry shows only its commands, in the picture.
 pub fn shows_details(tank: &Tank, page: &Page) -> bool {
     let has_actions = matches!(
         tank.selected(),
@@ -79,7 +81,8 @@ pub fn shows_details(tank: &Tank, page: &Page) -> bool {
     page.tools || page.details || !has_actions
 }
 
-/// The topics that the rail keeps in order. The tab is one even while it is closed, so that opening the tools displaces nothing.
+/// Lists the topics to keep in order. The tab is included even while hidden, so that opening the tools
+/// displaces nothing.
 fn ordered(tank: &Tank, page: &Page) -> Vec<Topic> {
     let others =
         open(tank, page).into_iter().filter(|topic| !topic.is_details() || shows_details(tank, page));
@@ -110,36 +113,40 @@ fn show(topic: Option<&Topic>, back: &NodeRef) {
     if focused.is_some_and(|it| it.offset_parent().is_none()) {
         dom::focus(back.cast());
     }
-    // Scrolling makes the browser lay out the page at once.
+    // Skip this on the first render, since scrolling forces a layout.
     if !first {
         rail.set_scroll_top(0);
     }
 }
 
-/// Chooses the rail's topic, and draws the button that leads to the previous one.
+/// Chooses the sidebar's topic, and renders the button that leads to the previous one.
 #[component]
 pub fn Back() -> Html {
     let (tank, page, redraw) = (use_tank(), use_page(), use_force_update());
     let (order, button) = (use_mut_ref(Vec::new), use_node_ref());
     let open = use_page_view(ordered);
     update(&mut order.borrow_mut(), &open, dom::query(".console input:focus").is_some());
+
     let mut topics = order.borrow().clone();
-    // Without a topic there is no rail.
+    // Drop a hidden tab. The sidebar disappears if no topic is left.
     topics.retain(|topic| page.tools || !is_tool(page.tab) || !matches!(topic, Topic::Tab(_)));
     use_effect_with((topics.first().cloned(), button.clone()), |(topic, back)| show(topic.as_ref(), back));
-    // Details that were asked for stay while one thing after another is selected.
+
+    // Keep the details open across selections, and close them once nothing is selected.
     let dispatcher = page.clone();
     use_effect_with(page.details && !open.iter().any(Topic::is_details), move |over| {
         if *over {
             dispatcher.dispatch(Change::Details(false));
         }
     });
+
     // Hidden details are closed, so that selecting the same thing shows them again.
     use_effect_with(topics.iter().skip(1).any(Topic::is_details), move |hidden| {
         if *hidden {
             tank.select(None);
         }
     });
+
     let name = match topics.iter().skip(1).find(|topic| !topic.is_details()) {
         None => return Html::default(),
         Some(Topic::Tab(_)) if page.tab == 0 => say!("page-place", name = "story"),

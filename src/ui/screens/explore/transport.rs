@@ -1,4 +1,4 @@
-//! What lets time go by, and what can be done to the cluster.
+//! Explore's controls: playback, the clock, the speed, and the commands for the whole cluster.
 
 use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, Place};
@@ -31,7 +31,7 @@ pub fn Playback() -> Html {
     }
 }
 
-/// The same among the tools, where the term tape takes the bar's place.
+/// The playback controls while the tools are open. The term history replaces the time bar there.
 #[component]
 pub fn Transport() -> Html {
     html! {
@@ -43,7 +43,7 @@ pub fn Transport() -> Html {
     }
 }
 
-/// What can be done to the cluster as a whole.
+/// The write field, and the buttons that act on the whole cluster.
 #[component]
 pub fn Hands() -> Html {
     let page = use_page();
@@ -51,7 +51,7 @@ pub fn Hands() -> Html {
     let sensible = use_view(super::source::sensible);
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
-            // Who chooses the sides of a partition does nothing else meanwhile.
+            // Hide the other controls while the user builds a partition.
             if partition {
                 <Sides key="partition" />
             } else {
@@ -68,7 +68,7 @@ pub fn Hands() -> Html {
     }
 }
 
-/// What can be done while the sides of a partition are chosen. Time stands still meanwhile.
+/// The controls for building a partition. They pause the run.
 #[component]
 fn Sides() -> Html {
     let tank = use_tank();
@@ -83,16 +83,17 @@ fn Sides() -> Html {
     }
 }
 
-/// The clock is written so often while time goes by, in real milliseconds: nobody reads faster.
+/// The interval between updates of the clock's text while playing, in real milliseconds. Faster would be
+/// unreadable.
 const READ_MS: f64 = 90.0;
 
 #[derive(Clone, PartialEq, Properties)]
 struct ClockProps {
-    /// Whether it shows fractions of a millisecond.
+    /// Whether to show fractions of a millisecond.
     exact: bool,
 }
 
-/// The virtual time.
+/// Shows the virtual time.
 #[component]
 fn Clock(props: &ClockProps) -> Html {
     let (tank, exact) = (use_tank(), props.exact);

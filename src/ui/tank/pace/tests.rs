@@ -1,4 +1,4 @@
-//! Plays the tank frame by frame, without a browser.
+//! Tests the automatic speed by playing a run frame by frame, without a browser.
 
 use super::*;
 use crate::kv::Op;
@@ -37,7 +37,7 @@ fn is_answered(world: &World) -> bool {
     world.clients()[0].call.is_none()
 }
 
-/// Returns the real seconds that it took.
+/// Plays until `is_done` holds, and returns the real seconds that this took.
 fn play_until(tank: &Tank, is_done: impl Fn(&World) -> bool) -> f64 {
     let mut frames = 0;
     while !tank.with(|run| is_done(run.world())) {
@@ -171,7 +171,7 @@ fn a_speed_that_was_set_is_constant_until_it_is_automatic_again() {
     assert!(tank.is_speed_automatic() && !stays_slow(&tank));
 }
 
-/// Goes back to the start, and plays the run as a replay.
+/// Goes back to the start, and plays the run as a walkthrough.
 fn replay(tank: &Tank) {
     tank.0.timeline.borrow_mut().seek(Target::Events(0), u64::MAX);
     tank.0.view_us.set(0.0);
