@@ -29,9 +29,10 @@ mod picture;
 mod pieces;
 mod runs;
 mod screens;
-mod setup;
-mod store;
-mod tank;
+pub(crate) mod setup;
+mod state;
+pub(crate) mod store;
+pub(crate) mod tank;
 mod words;
 mod work;
 

@@ -3,7 +3,6 @@
 use super::dom;
 use super::events::listen;
 use super::files::{call, get};
-use crate::ui::store::storage::StorageBackend;
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
 use web_sys::MediaQueryList;
@@ -67,23 +66,12 @@ impl Theme {
     }
 }
 
-/// It has no storage where the browser forbids one.
-pub struct BrowserStorage(pub Option<web_sys::Storage>);
-
-impl StorageBackend for BrowserStorage {
-    fn get(&self, key: &str) -> Option<String> {
-        self.0.as_ref()?.get_item(&format!("wavetank.{key}")).ok()?
-    }
-
-    fn set(&self, key: &str, value: &str) -> bool {
-        self.0.as_ref().is_some_and(|storage| storage.set_item(&format!("wavetank.{key}"), value).is_ok())
-    }
-
-    fn persist(&self) {
-        persist();
-    }
+/// Prefixes a storage key, since other sites may share the page's origin.
+pub fn storage_key(name: &str) -> String {
+    format!("wavetank.{name}")
 }
 
+/// Returns the local storage, unless the browser forbids it.
 pub fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
@@ -91,12 +79,14 @@ pub fn storage() -> Option<web_sys::Storage> {
 /// Reads a preference. `None` if it is unset or the browser forbids storage.
 #[must_use]
 pub fn read(name: &str) -> Option<String> {
-    BrowserStorage(storage()).get(name)
+    storage()?.get_item(&storage_key(name)).ok()?
 }
 
 /// Stores a preference, unless the browser forbids storage.
 pub fn write(name: &str, value: &str) {
-    BrowserStorage(storage()).set(name, value);
+    if let Some(storage) = storage() {
+        let _ = storage.set_item(&storage_key(name), value);
+    }
 }
 
 /// Asks the browser, once, not to delete this page's storage by itself. Some ask the user, so this waits for work worth keeping.

@@ -1,8 +1,8 @@
 //! An ordinary button.
 
-use super::page::Page;
 use super::said::IntoHtml;
 use crate::i18n::Said;
+use crate::ui::pieces::page::Page;
 use yew::prelude::*;
 
 /// Renders a button with `name` as its `data-do` attribute, and the classes `button` and `class`.

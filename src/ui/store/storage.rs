@@ -1,5 +1,6 @@
 //! Key-value storage for text, with a separate namespace for each student.
 
+use crate::ui::browser::prefs;
 use std::rc::Rc;
 
 /// The browser's storage, or an in-memory one in tests.
@@ -9,6 +10,23 @@ pub trait StorageBackend {
     fn set(&self, key: &str, value: &str) -> bool;
     /// Asks for the storage not to be cleared automatically. Some browsers ask the user, so this waits for work worth keeping.
     fn persist(&self) {}
+}
+
+/// The browser's local or session storage. `None` if the browser forbids it.
+pub struct BrowserStorage(pub Option<web_sys::Storage>);
+
+impl StorageBackend for BrowserStorage {
+    fn get(&self, key: &str) -> Option<String> {
+        self.0.as_ref()?.get_item(&prefs::storage_key(key)).ok()?
+    }
+
+    fn set(&self, key: &str, value: &str) -> bool {
+        self.0.as_ref().is_some_and(|storage| storage.set_item(&prefs::storage_key(key), value).is_ok())
+    }
+
+    fn persist(&self) {
+        prefs::persist();
+    }
 }
 
 /// The part of a storage that belongs to one student, or the part that all share.
