@@ -7,8 +7,9 @@ use crate::questions::latest;
 use crate::sim::{EventId, Setup};
 use crate::timeline::Start;
 use crate::ui::browser::{files, language};
-use crate::ui::pieces::page_state::{Arrangement, Change, EXAMPLES, Layout, Open, RULES, SEARCH};
+use crate::ui::pieces::page_state::{Arrangement, Change, Layout, Open};
 use crate::ui::runs::begin;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::Selected;
 use wasm_bindgen_futures::spawn_local;
 
@@ -72,21 +73,21 @@ pub const ROWS: &[Do] = &[
         name: "show-examples",
         label: Text::Is(|| say!("page-tab", name = "examples")),
         hint: Text::Is(|| say!("act-show-examples-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(EXAMPLES))),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Examples))),
         ..HEADER
     },
     Do {
         name: "show-rules",
         label: Text::Is(|| say!("page-tab", name = "rules")),
         hint: Text::Is(|| say!("act-show-rules-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(RULES))),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Rules))),
         ..TOOLBAR
     },
     Do {
         name: "show-search",
         label: Text::Is(|| say!("page-tab", name = "search")),
         hint: Text::Is(|| say!("act-show-search-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SEARCH))),
+        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Search))),
         ..TOOLBAR
     },
     Do {

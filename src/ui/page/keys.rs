@@ -9,10 +9,11 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::pieces::context::{use_page, use_tank};
 use crate::ui::pieces::dialog::page_dialog;
 use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{BASIC_KEYS, Change, Layout, Open, TABS};
+use crate::ui::pieces::page_state::{BASIC_KEYS, Change, Layout, Open};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::screens::learn;
 use crate::ui::setup::screen::Screen;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::{Selected, Tone};
 use gloo_utils::document;
 use std::cell::Cell;
@@ -199,14 +200,13 @@ pub fn KeysDialog() -> Html {
             <p>{ say!("page-help").into_html() }</p>
             <p class="faint">{ say!("page-help-sources").into_html() }</p>
             <div class="actions">
-                { for [("lessons", say!("page-help-learn")), ("legend", say!("page-help-legend"))].into_iter().map(|(name, label)| {
+                { for [(SidebarTab::Lessons, say!("page-help-learn")), (SidebarTab::Legend, say!("page-help-legend"))].into_iter().map(|(tab, label)| {
                     let page = page.clone();
-                    let tab = TABS.iter().position(|tab| *tab == name).unwrap_or_default();
                     let onclick = move |_: MouseEvent| {
                         page.dispatch(Change::Close(Open::Keys));
-                        if name == "lessons" { page.show(Screen::Course) } else { page.dispatch(Change::Tab(tab)) }
+                        if tab == SidebarTab::Lessons { page.show(Screen::Course) } else { page.dispatch(Change::Tab(tab)) }
                     };
-                    html! { <button key={name} type="button" class="button" {onclick}>{ label.into_html() }</button> }
+                    html! { <button key={tab.name()} type="button" class="button" {onclick}>{ label.into_html() }</button> }
                 }) }
                 { acts::draw_named("glossary") }
             </div>

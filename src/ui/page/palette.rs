@@ -17,9 +17,10 @@ use crate::ui::pieces::context::{use_page, use_store, use_tank};
 use crate::ui::pieces::dialog::{page_dialog, use_still};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{Change, Open, SEARCH};
+use crate::ui::pieces::page_state::{Change, Open};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::setup::screen::Screen;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::{RunAuthor, Selected, Tank};
 use corpus::{SearchCorpus, fetch_corpus};
 use source::{Find, Goal, finds};
@@ -48,9 +49,9 @@ fn follow(tank: &Tank, page: &Page, goal: Goal) {
         }
         Goal::Example(name) => examples::show(&page.enter_explore(), name, 0),
         Goal::Lesson(link) => page.open_link(link),
-        Goal::Panel(at) => page.dispatch(Change::Tab(at)),
+        Goal::Panel(tab) => page.dispatch(Change::Tab(tab)),
         Goal::Ever(at) => {
-            page.dispatch(Change::Tab(SEARCH));
+            page.dispatch(Change::Tab(SidebarTab::Search));
             search_panel::look_for(&page.tank(), at);
         }
     }

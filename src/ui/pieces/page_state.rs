@@ -4,6 +4,7 @@ use crate::raft::{Rule, ServerId, ServerSet};
 use crate::ui::browser::language::Language;
 use crate::ui::browser::prefs::Theme;
 use crate::ui::setup::screen::{LessonLink, Screen};
+use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
 use crate::ui::store::storage::KeyStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
@@ -61,40 +62,7 @@ pub enum Arrangement {
     Rows,
 }
 
-/// The names of the panels, place by place.
-pub const TABS: [&str; 11] = [
-    "feed", "lessons", "examples", "legend", "rules", "search", "branches", "state", "clients", "console",
-    "options",
-];
-/// Where the story is among them.
-pub const STORY: usize = 0;
-/// Where the lessons are among them.
-pub const LESSONS: usize = 1;
-/// Where the examples are among them.
-pub const EXAMPLES: usize = 2;
-/// Where the rules are among them.
-pub const RULES: usize = 4;
-/// Where the search is among them.
-pub const SEARCH: usize = 5;
-/// Where the state is among them.
-pub const STATE: usize = 7;
-/// Where the console is among them.
-const CONSOLE: usize = 9;
-
-/// The places that the panels belong to, and the first panel of each: what is looked for most comes first.
-pub const PLACES: [(&str, usize); 4] = [("story", 0), ("learn", 1), ("whatIf", 4), ("cluster", 7)];
-
-/// The number of the place that a panel belongs to.
-#[must_use]
-pub fn place_of(tab: usize) -> usize {
-    PLACES.iter().filter(|(_, first)| *first <= tab).count().saturating_sub(1)
-}
-
-/// Whether a panel is one of the tools. The others, for learners, also open by themselves.
-#[must_use]
-pub fn is_tool(tab: usize) -> bool {
-    PLACES[place_of(tab)].0 != "learn"
-}
+pub const STATE: SidebarTab = SidebarTab::State;
 
 /// The open screen, dialog and tab, and the user's preferences.
 #[derive(Clone, Debug, PartialEq)]
@@ -110,9 +78,9 @@ pub struct PageState {
     /// The arrangement that the user has chosen. `None` lets the page choose.
     pub arrangement: Option<Arrangement>,
     /// The selected sidebar tab. A tool's tab is hidden while the tools are closed.
-    pub tab: usize,
+    pub tab: SidebarTab,
     /// The tab last selected in each group.
-    pub left: [usize; PLACES.len()],
+    last_tabs: [Option<SidebarTab>; TabGroup::ALL.len()],
     /// Counts requests for a tab, including those for the one already selected.
     pub tabs_asked: u32,
     /// Counts requests for the console. Each one focuses its input.
@@ -148,8 +116,8 @@ impl PageState {
             tools,
             details: false,
             arrangement: None,
-            tab: STORY,
-            left: PLACES.map(|(_, first)| first),
+            tab: SidebarTab::Events,
+            last_tabs: Default::default(),
             tabs_asked: 0,
             console_wanted: 0,
             diagram_open: false,
@@ -188,7 +156,7 @@ pub enum Change {
     /// Opens Explore without the examples or the legend.
     Explore,
     /// Selects a sidebar tab.
-    Tab(usize),
+    Tab(SidebarTab),
     /// Shows the console, and focuses its input.
     Console,
     /// Opens or closes the space-time diagram.
@@ -208,7 +176,7 @@ impl Change {
     /// Whether this change opens a tool that examines the displayed run.
     pub(super) fn is_about_the_run(self) -> bool {
         matches!(self, Change::Tools(true) | Change::Console | Change::Diagram(true))
-            || matches!(self, Change::Tab(tab) if is_tool(tab))
+            || matches!(self, Change::Tab(tab) if tab.is_tool())
     }
 
     /// Whether this change opens something that only Explore has.
@@ -225,6 +193,11 @@ impl Change {
 }
 
 impl PageState {
+    /// Returns the tab that was last selected in a group, or else its first.
+    pub fn last_tab(&self, group: TabGroup) -> SidebarTab {
+        self.last_tabs[group as usize].unwrap_or(group.tabs()[0])
+    }
+
     /// Whether a shortcut is active on the open screen. `key` is spelled as in the list of shortcuts.
     pub fn takes_shortcut(&self, key: &str) -> bool {
         let is_basic = key.chars().count() > 1 || BASIC_KEYS.contains(&key);
@@ -257,8 +230,8 @@ impl PageState {
         self.details = false;
         self.diagram_open = false;
         self.arrangement = None;
-        if !is_tool(self.tab) {
-            self.tab = STORY;
+        if !self.tab.is_tool() {
+            self.tab = SidebarTab::Events;
         }
         if self.layout == Layout::Present && !screen.is_lesson() && screen != Screen::Explore {
             self.layout = Layout::Workbench;
@@ -282,8 +255,8 @@ impl PageState {
                 self.tools = open;
                 self.explore_tools = open;
                 self.diagram_open &= open;
-                if !open && self.tab == LESSONS {
-                    self.tab = STORY;
+                if !open && self.tab == SidebarTab::Lessons {
+                    self.tab = SidebarTab::Events;
                 }
             }
             Change::Record(on) => {
@@ -293,13 +266,14 @@ impl PageState {
             Change::Details(shown) => self.details = shown,
             Change::Arrange(arrangement) => self.arrangement = arrangement,
 
-            Change::Explore => self.tab = STORY,
+            Change::Explore => self.tab = SidebarTab::Events,
             Change::Tab(tab) => {
                 self.tab = tab;
-                self.tools |= is_tool(tab) || tab == LESSONS;
+                self.tools |= tab.is_tool() || tab == SidebarTab::Lessons;
             }
             Change::Console => {
-                (self.tab, self.tools) = (CONSOLE, true);
+                self.tab = SidebarTab::Console;
+                self.tools = true;
                 self.console_wanted += 1;
             }
             Change::Diagram(open) => {
@@ -320,6 +294,6 @@ impl PageState {
             }
             Change::Present(on) => self.layout = if on { Layout::Present } else { Layout::Workbench },
         }
-        self.left[place_of(self.tab)] = self.tab;
+        self.last_tabs[self.tab.group() as usize] = Some(self.tab);
     }
 }

@@ -1,85 +1,87 @@
-//! Panels behind tabs: a few places, and the panels of the one that is open. Only the panel in sight exists.
+//! The sidebar's two rows of tabs: the groups, and the tabs of the selected group.
 
-use super::context::use_page;
-use super::page_state::{Change, PLACES, TABS, place_of};
 use super::said::IntoHtml;
 use crate::i18n::{Said, say};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
+use crate::ui::pieces::context::use_page;
+use crate::ui::pieces::page::Page;
+use crate::ui::pieces::page_state::Change;
+use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
+use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// What tabs need.
-#[derive(Clone, PartialEq, Properties)]
-pub struct TabsProps {
-    /// The panels, in the order of [`TABS`].
-    pub panels: Vec<Html>,
-}
-
-/// A row of tabs: names, each with what it brings into sight.
-struct Row {
+#[derive(Clone)]
+struct TabButton {
+    name: &'static str,
     label: Said,
-    class: &'static str,
-    tabs: Vec<(&'static str, Said, usize)>,
-    chosen: usize,
+    opens: SidebarTab,
+    is_selected: bool,
 }
 
-/// Panels behind tabs.
+/// Renders the rows of tabs above its children, which are the selected tab's panel.
 #[component]
-pub fn Tabs(props: &TabsProps) -> Html {
+pub fn Tabs(props: &ChildrenProps) -> Html {
     let page = use_page();
-    let current = page.tab;
-    let place = place_of(current);
-    let places = PLACES.iter().zip(page.left);
-    let first = PLACES[place].1;
-    let end = PLACES.get(place + 1).map_or(TABS.len(), |(_, next)| *next);
-    let rows = [
-        Row {
-            label: say!("page-places"),
-            class: "places",
-            tabs: places.map(|((name, _), left)| (*name, say!("page-place", name = *name), left)).collect(),
-            chosen: place,
-        },
-        Row {
-            label: say!("page-panels"),
-            class: "panels",
-            tabs: (first..end).map(|tab| (TABS[tab], say!("page-tab", name = TABS[tab]), tab)).collect(),
-            chosen: current - first,
-        },
-    ];
-    // The last row names the panel in sight. A place with one panel needs no second row.
-    let rows = rows.into_iter().filter(|row| row.tabs.len() > 1);
-    let named = if end - first > 1 { TABS[current] } else { PLACES[place].0 };
-    let show = move |Row { label, class, tabs, chosen }: Row| {
-        let onkeydown = clone!([page, tabs], move |event: KeyboardEvent| {
-            let to = match event.key().as_str() {
-                "ArrowRight" => (chosen + 1) % tabs.len(),
-                "ArrowLeft" => (chosen + tabs.len() - 1) % tabs.len(),
-                _ => return,
-            };
-            event.prevent_default();
-            page.dispatch(Change::Tab(tabs[to].2));
-            dom::focus(dom::closest(&event, ".tab-list").and_then(|list| list.children().item(to as u32)));
+    let selected = page.tab.group();
+
+    let groups = TabGroup::ALL.map(|group| TabButton {
+        name: group.name(),
+        label: say!("page-place", name = group.name()),
+        opens: page.last_tab(group),
+        is_selected: group == selected,
+    });
+    let mut rows = vec![draw_row(&page, say!("page-places"), "places", groups.into())];
+
+    // A group with a single tab needs no second row. The last row labels the panel.
+    let mut labelled_by = selected.name();
+    if selected.tabs().len() > 1 {
+        let tabs = selected.tabs().iter().map(|&tab| TabButton {
+            name: tab.name(),
+            label: say!("page-tab", name = tab.name()),
+            opens: tab,
+            is_selected: tab == page.tab,
         });
-        html! {
-            <div key={class} class={classes!("tab-list", class)} role="tablist" aria-label={label.to_string()} {onkeydown}>
-                { for tabs.into_iter().enumerate().map(|(n, (name, text, tab))| {
-                    let page = page.clone();
-                    html! {
-                        <button key={name} type="button" class="tab" role="tab" id={format!("tab-{name}")} aria-selected={(n == chosen).to_string()}
-                            aria-controls="tab-panel" tabindex={if n == chosen { "0" } else { "-1" }} onclick={move |_: MouseEvent| page.dispatch(Change::Tab(tab))}>{ text.into_html() }</button>
-                    }
-                }) }
-            </div>
-        }
-    };
+        rows.push(draw_row(&page, say!("page-panels"), "panels", tabs.collect()));
+        labelled_by = page.tab.name();
+    }
+
     html! {
         <section class="panel tabs" aria-label={say!("page-more").to_string()}>
-            <h2 class="unseen">{ say!("page-place", name = PLACES[place].0).into_html() }</h2>
-            { for rows.map(show) }
-            // A panel of its own for each tab, so that each begins at its top.
-            <div key={TABS[current]} class="tab-panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{named}")} tabindex="0">
-                { for props.panels.get(current).map(|panel| html! { <div class="tab-inner">{ panel.clone() }</div> }) }
+            <h2 class="unseen">{ say!("page-place", name = selected.name()).into_html() }</h2>
+            { for rows }
+            // The key gives each tab its own element, so that each starts scrolled to the top.
+            <div key={page.tab.name()} class="tab-panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{labelled_by}")} tabindex="0">
+                <div class="tab-inner">{ props.children.clone() }</div>
             </div>
         </section>
+    }
+}
+
+fn draw_row(page: &Page, label: Said, class: &'static str, buttons: Vec<TabButton>) -> Html {
+    let selected = buttons.iter().position(|button| button.is_selected).unwrap_or(0);
+    let onkeydown = clone!([page, buttons], move |event: KeyboardEvent| {
+        let next = match event.key().as_str() {
+            "ArrowRight" => (selected + 1) % buttons.len(),
+            "ArrowLeft" => (selected + buttons.len() - 1) % buttons.len(),
+            _ => return,
+        };
+        event.prevent_default();
+        page.dispatch(Change::Tab(buttons[next].opens));
+        dom::focus(dom::closest(&event, ".tab-list").and_then(|list| list.children().item(next as u32)));
+    });
+
+    html! {
+        <div key={class} class={classes!("tab-list", class)} role="tablist" aria-label={label.to_string()} {onkeydown}>
+            { for buttons.into_iter().map(|button| draw_button(page, button)) }
+        </div>
+    }
+}
+
+fn draw_button(page: &Page, TabButton { name, label, opens, is_selected }: TabButton) -> Html {
+    let onclick = clone!([page], move |_: MouseEvent| page.dispatch(Change::Tab(opens)));
+    html! {
+        <button key={name} type="button" class="tab" role="tab" id={format!("tab-{name}")} aria-selected={is_selected.to_string()}
+            aria-controls="tab-panel" tabindex={if is_selected { "0" } else { "-1" }} {onclick}>{ label.into_html() }</button>
     }
 }

@@ -3,3 +3,5 @@
 //! `page_handle` is the root. It owns the interface's state (`page_state`), one `run_store` for Explore and one
 //! for lessons, and an observable `store` for each screen, such as `learner_code`. `setup` converts between the
 //! state and URLs.
+
+pub mod sidebar_tab;

@@ -6,8 +6,8 @@ use crate::i18n::{Said, say};
 use crate::questions::{self, Asked, Meant};
 use crate::ui::acts::{self, Do, Kind, On, Scene, Text};
 use crate::ui::panels::{examples, search_panel};
-use crate::ui::pieces::page_state::TABS;
 use crate::ui::setup::screen::LessonLink;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::Tank;
 
 /// The most results shown.
@@ -40,7 +40,7 @@ pub enum Goal {
     Act(&'static Do, On),
     Example(&'static str),
     Lesson(LessonLink),
-    Panel(usize),
+    Panel(SidebarTab),
     /// A question that is answered by searching all runs.
     Ever(usize),
 }
@@ -143,8 +143,8 @@ pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
     }
 
     all.extend(examples::names().map(|name| Find::from_entry(&CorpusEntry::Example(name))));
-    all.extend(TABS.iter().enumerate().map(|(at, name)| {
-        Find::new(Goal::Panel(at), say!("page-tab", name = *name), say!("palette-kind", kind = "panel"))
+    all.extend(SidebarTab::all().map(|tab| {
+        Find::new(Goal::Panel(tab), say!("page-tab", name = tab.name()), say!("palette-kind", kind = "panel"))
     }));
     all.extend(
         search_panel::goals()

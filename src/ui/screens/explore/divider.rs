@@ -6,7 +6,8 @@ use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
 use crate::ui::browser::prefs;
 use crate::ui::pieces::context::{use_page, use_page_view};
-use crate::ui::pieces::page_state::{Change, PLACES};
+use crate::ui::pieces::page_state::Change;
+use crate::ui::state::sidebar_tab::TabGroup;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
@@ -18,13 +19,15 @@ const LEAST: i32 = 224;
 /// How far an arrow key moves the divider.
 const STEP: i32 = 32;
 
-/// The icon of each of [`PLACES`]: lines of text, a book, a fork, and three servers.
-const ICONS: [&str; PLACES.len()] = [
-    "M3 5h14M3 10h14M3 15h9",
-    "M10 5C8 3 5 3 2 4v12c3-1 6-1 8 1 2-2 5-2 8-1V4c-3-1-6-1-8 1v12",
-    "M2 10h6l5-6h5M8 10l5 6h5",
-    "M8 2h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM9 6l-5 7M11 6l5 7M6 15h8",
-];
+/// Returns a group's icon as an SVG path: lines of text, a book, a fork, or three servers.
+fn icon_path(group: TabGroup) -> &'static str {
+    match group {
+        TabGroup::Events => "M3 5h14M3 10h14M3 15h9",
+        TabGroup::Learn => "M10 5C8 3 5 3 2 4v12c3-1 6-1 8 1 2-2 5-2 8-1V4c-3-1-6-1-8 1v12",
+        TabGroup::WhatIf => "M2 10h6l5-6h5M8 10l5 6h5",
+        TabGroup::Cluster => "M8 2h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM9 6l-5 7M11 6l5 7M6 15h8",
+    }
+}
 
 /// Returns the sidebar's width for a divider `pixels` from the right edge: 0 if collapsed, and at most half
 /// of the `page` width.
@@ -104,12 +107,12 @@ pub fn RailDivider() -> Html {
         event.stop_propagation();
     };
 
-    let icon = |place: usize| {
-        let (page, name) = (page.clone(), say!("page-place", name = PLACES[place].0).to_string());
-        let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(page.left[place]));
+    let icon = |group: TabGroup| {
+        let (page, name) = (page.clone(), say!("page-place", name = group.name()).to_string());
+        let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(page.last_tab(group)));
         html! {
             <button type="button" class="button icon" title={name.clone()} aria-label={name} {onclick}>
-                <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true"><path d={ICONS[place]} /></svg>
+                <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true"><path d={icon_path(group)} /></svg>
             </button>
         }
     };
@@ -119,7 +122,7 @@ pub fn RailDivider() -> Html {
             <div ref={line} class={classes!("divider", (now == 0).then_some("folded"))} role="separator" tabindex="0" aria-orientation="vertical"
                 aria-label={say!("page-divider").to_string()} title={say!("page-divider-hint").to_string()} aria-valuenow={now.to_string()} aria-valuemin="0"
                 {onpointerdown} {onpointermove} {ondblclick} {onkeydown}></div>
-            if now == 0 { <div class="rail-icons">{ for (0..PLACES.len()).map(icon) }</div> }
+            if now == 0 { <div class="rail-icons">{ for TabGroup::ALL.map(icon) }</div> }
         </>
     }
 }

@@ -24,30 +24,31 @@ use crate::ui::picture::lanes::Lanes;
 use crate::ui::picture::tape::TermTape;
 use crate::ui::pieces::context::{use_page, use_page_view};
 use crate::ui::pieces::notices::Notices;
-use crate::ui::pieces::page_state::{Change, EXAMPLES, STORY, is_tool};
+use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::tabs::Tabs;
 use crate::ui::screens::teach::draw_course_map;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use divider::RailDivider;
 use rail::{Explains, List};
 use transport::{Hands, Playback, Transport};
 use yew::prelude::*;
 
-fn draw_tabs() -> Html {
-    let panels = vec![
-        html! { <Feed /> },
-        draw_course_map(),
-        html! { <Examples /> },
-        html! { <Legend /> },
-        html! { <RulesPanel /> },
-        html! { <SearchPanel /> },
-        html! { <><Branches /><Compare /></> },
-        html! { <StateTable /> },
-        html! { <Lanes /> },
-        html! { <Console /> },
-        html! { <OptionsPanel /> },
-    ];
-    html! { <><Tabs {panels} /><Notices /></> }
+fn draw_tabs(selected: SidebarTab) -> Html {
+    let panel = match selected {
+        SidebarTab::Events => html! { <Feed /> },
+        SidebarTab::Lessons => draw_course_map(),
+        SidebarTab::Examples => html! { <Examples /> },
+        SidebarTab::Legend => html! { <Legend /> },
+        SidebarTab::Rules => html! { <RulesPanel /> },
+        SidebarTab::Search => html! { <SearchPanel /> },
+        SidebarTab::Branches => html! { <><Branches /><Compare /></> },
+        SidebarTab::State => html! { <StateTable /> },
+        SidebarTab::Clients => html! { <Lanes /> },
+        SidebarTab::Console => html! { <Console /> },
+        SidebarTab::Options => html! { <OptionsPanel /> },
+    };
+    html! { <><Tabs>{ panel }</Tabs><Notices /></> }
 }
 
 /// The Explore screen. While the tools are open, the playback controls and notices move into them.
@@ -57,7 +58,7 @@ pub fn ExploreScreen() -> Html {
     let (has_details, in_walkthrough) =
         *use_page_view(|tank, page| (topics::shows_details(tank, page), tank.playback().is_some()));
     let (tools, tab, diagram) = (page.tools, page.tab, page.diagram_open);
-    let story = move |_: MouseEvent| page.dispatch(Change::Tab(STORY));
+    let story = move |_: MouseEvent| page.dispatch(Change::Tab(SidebarTab::Events));
     html! {
         // The picture always stays visible. Explanations go beside it, or in the caption below.
         <main class={classes!("layout", tools.then_some("workbench"))} id="main">
@@ -78,9 +79,9 @@ pub fn ExploreScreen() -> Html {
             <aside class="rail" data-stop="low" aria-label={say!("page-rail").to_string()}>
                 <Explains />
                 if tools {
-                    { draw_tabs() }
-                } else if !is_tool(tab) {
-                    <List>if tab == EXAMPLES { <Examples /> } else { <Legend /> }</List>
+                    { draw_tabs(tab) }
+                } else if !tab.is_tool() {
+                    <List>if tab == SidebarTab::Examples { <Examples /> } else { <Legend /> }</List>
                 }
             </aside>
             if tools { <RailDivider /><div class="strip"><Transport /><TermTape /></div> }

@@ -10,9 +10,10 @@ use crate::ui::panels::broken::{Broken, PlaybackPanel, ShrinkPanel};
 use crate::ui::panels::details::Details;
 use crate::ui::panels::shorthand::StartState;
 use crate::ui::pieces::context::{use_page, use_page_view, use_tank};
-use crate::ui::pieces::page_state::{Change, STORY, TABS};
+use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::screens::teach::Studio;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
 use yew::html::ChildrenProps;
@@ -98,7 +99,7 @@ pub fn Explains() -> Html {
 #[component]
 pub fn List(props: &ChildrenProps) -> Html {
     let page = use_page();
-    let (name, title) = (TABS[page.tab], say!("page-tab", name = TABS[page.tab]).to_string());
+    let (name, title) = (page.tab.name(), say!("page-tab", name = page.tab.name()).to_string());
 
     let close = move |_: MouseEvent| page.dispatch(Change::Explore);
     html! {
@@ -131,7 +132,7 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     });
 
     let (raised, before) =
-        (stop.clone(), use_mut_ref(|| if page.tab == STORY { page.tabs_asked } else { 0 }));
+        (stop.clone(), use_mut_ref(|| if page.tab == SidebarTab::Events { page.tabs_asked } else { 0 }));
     use_effect_with(page.tabs_asked, move |asked| {
         if before.replace(*asked) != *asked {
             raise(&raised);

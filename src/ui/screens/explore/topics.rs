@@ -9,8 +9,9 @@ use crate::ui::browser::dom;
 use crate::ui::panels::{broken, shorthand};
 use crate::ui::pieces::context::{use_page, use_page_view, use_tank};
 use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{Change, TABS, is_tool};
+use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::{Selected, Tank};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -129,7 +130,7 @@ pub fn Back() -> Html {
 
     let mut topics = order.borrow().clone();
     // Drop a hidden tab. The sidebar disappears if no topic is left.
-    topics.retain(|topic| page.tools || !is_tool(page.tab) || !matches!(topic, Topic::Tab(_)));
+    topics.retain(|topic| page.tools || !page.tab.is_tool() || !matches!(topic, Topic::Tab(_)));
     use_effect_with((topics.first().cloned(), button.clone()), |(topic, back)| show(topic.as_ref(), back));
 
     // Keep the details open across selections, and close them once nothing is selected.
@@ -149,8 +150,8 @@ pub fn Back() -> Html {
 
     let name = match topics.iter().skip(1).find(|topic| !topic.is_details()) {
         None => return Html::default(),
-        Some(Topic::Tab(_)) if page.tab == 0 => say!("page-place", name = "story"),
-        Some(Topic::Tab(_)) => say!("page-tab", name = TABS[page.tab]),
+        Some(Topic::Tab(_)) if page.tab == SidebarTab::Events => say!("page-place", name = "story"),
+        Some(Topic::Tab(_)) => say!("page-tab", name = page.tab.name()),
         Some(topic) => say!("page-topic", name = topic.name()),
     };
     let onclick = move |_: MouseEvent| {
