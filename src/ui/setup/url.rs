@@ -7,7 +7,18 @@ use crate::sim::{Options, Setup, notation};
 use crate::timeline::Start;
 use crate::ui::setup::options::{self, short};
 use crate::ui::words::clip;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt::Write as _;
+
+/// The characters to escape in a query value. The exceptions keep ranges, lists and states readable.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b',')
+    .remove(b':')
+    .remove(b'/')
+    .remove(b' ');
 
 /// The parsed parameters of the page's URL.
 #[derive(Clone, Debug, PartialEq)]
@@ -170,41 +181,27 @@ pub fn print(setup: &Setup, start: &Start) -> String {
 /// Decodes a query value: percent escapes, and `+` for a space.
 #[must_use]
 pub fn decode(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        let escaped = after.get(..2).filter(|_| *first == b'%').and_then(|digits| {
-            let digits = std::str::from_utf8(digits).ok()?;
-            u8::from_str_radix(digits, 16).ok()
-        });
-        bytes.push(escaped.unwrap_or(if *first == b'+' { b' ' } else { *first }));
-        rest = if escaped.is_some() { &after[2..] } else { after };
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
 /// Encodes a query value: percent escapes, and `+` for a space.
 #[must_use]
 pub fn encode(text: &str) -> String {
-    let mut encoded = String::new();
-    for byte in text.bytes() {
-        match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b',' | b':' | b'/' => {
-                encoded.push(char::from(byte));
-            }
-            b' ' => encoded.push('+'),
-            _ => {
-                let _ = write!(encoded, "%{byte:02X}");
-            }
-        }
-    }
-    encoded
+    utf8_percent_encode(text, ESCAPED).to_string().replace(' ', "+")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::sim::Seed;
+
+    #[test]
+    fn values_are_percent_encoded_and_broken_escapes_stay() {
+        let text = "a-._,:/ +&%é";
+        assert_eq!(encode(text), "a-._,:/+%2B%26%25%C3%A9");
+        assert_eq!(decode(&encode(text)), text);
+        assert_eq!(decode("5%+1%zz%FF%"), "5% 1%zz\u{fffd}%");
+    }
 
     #[test]
     fn an_empty_address_is_the_default() {
