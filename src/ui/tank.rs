@@ -106,6 +106,10 @@ impl PartialEq for Tank {
     }
 }
 
+fn branch_and_action_count(timeline: &Timeline) -> (BranchId, usize) {
+    (timeline.branch().id(), timeline.recording().actions.len())
+}
+
 impl Tank {
     /// Creates a store with a new run, which is playing. Fails if the setup or the initial state is invalid.
     pub fn new(setup: &Setup, start: Start, keeper: &'static dyn Keeper) -> Result<Tank, RecordingError> {
@@ -176,8 +180,11 @@ impl Tank {
     /// Forwards the notifications of `signal` to this store's subscribers.
     fn relay(&self, signal: &Signal) -> Subscriber {
         let weak = Rc::downgrade(&self.0);
-        let subscriber: Subscriber =
-            Rc::new(move || weak.upgrade().into_iter().for_each(|inner| Tank(inner).request_update()));
+        let subscriber: Subscriber = Rc::new(move || {
+            if let Some(inner) = weak.upgrade() {
+                Tank(inner).request_update();
+            }
+        });
         signal.subscribe(&subscriber);
         subscriber
     }
@@ -191,13 +198,13 @@ impl Tank {
     // Reading the run.
 
     /// Calls `read` with the run at the current moment.
-    pub fn with<T>(&self, look: impl FnOnce(&Run) -> T) -> T {
-        look(self.0.timeline.borrow().run())
+    pub fn with<T>(&self, read: impl FnOnce(&Run) -> T) -> T {
+        read(self.0.timeline.borrow().run())
     }
 
     /// Calls `read` with the whole timeline, including other branches and later actions.
-    pub fn look<T>(&self, look: impl FnOnce(&Timeline) -> T) -> T {
-        look(&self.0.timeline.borrow())
+    pub fn look<T>(&self, read: impl FnOnce(&Timeline) -> T) -> T {
+        read(&self.0.timeline.borrow())
     }
 
     /// The virtual time of the picture, in microseconds; it lies at or after the last event.
@@ -255,8 +262,8 @@ impl Tank {
     /// Applies an action at the current moment, or returns why the world refuses it. Acting in the past
     /// creates a branch. Only the commands' dispatcher may call this.
     pub fn apply_action(&self, action: Action) -> Result<EventId, Refusal> {
-        self.apply_actions(|timeline, note| {
-            note(timeline.run().stamp(), &action);
+        self.apply_actions(|timeline, save| {
+            save(timeline.run().stamp(), &action);
             let result = timeline.act(action);
 
             if timeline.run().world().is_manual() {
@@ -282,8 +289,7 @@ impl Tank {
         self.0.sought.set(None);
         self.0.keeper.go_on_in_copy();
 
-        let measure = |timeline: &Timeline| (timeline.branch().id(), timeline.recording().actions.len());
-        let (before, end) = self.look(measure);
+        let (branch_before, actions_before) = self.look(branch_and_action_count);
         let in_the_past = !self.look(Timeline::is_at_end);
         if in_the_past {
             self.make_room_for_branch();
@@ -297,15 +303,15 @@ impl Tank {
             act(&mut *self.0.timeline.borrow_mut(), &mut |when, action| self.0.keeper.note(when, action))
         });
 
-        let (after, actions) = self.look(measure);
-        if after != before {
+        let (branch, actions) = self.look(branch_and_action_count);
+        if branch != branch_before {
             self.branched();
         }
         if in_the_past {
             self.note_branches();
         }
-        if (after, actions) != (before, end) {
-            self.claim_branch(after);
+        if branch != branch_before || actions != actions_before {
+            self.claim_branch(branch);
             self.end_playback();
         }
 
@@ -379,20 +385,21 @@ impl Tank {
     /// Runs at most `events` events, up to `until_us`. Stops early at a new violation or at the end of a
     /// walkthrough.
     fn run_to(&self, timeline: &mut Timeline, until_us: u64, events: u64) {
-        let told = self.0.telling.borrow().is_some() && !timeline.is_at_end();
-        let most = timeline.run().world().events().saturating_add(events).min(EVENTS_MAX);
+        let in_walkthrough = self.0.telling.borrow().is_some() && !timeline.is_at_end();
+        let event_limit = timeline.run().world().events().saturating_add(events).min(EVENTS_MAX);
         // Earlier violations do not stop the run again.
-        let known = timeline.run().violations().len();
-        let until_us = if told { until_us.min(timeline.end_us()) } else { until_us };
+        let known_violations = timeline.run().violations().len();
+        let until_us = if in_walkthrough { until_us.min(timeline.end_us()) } else { until_us };
 
         while timeline.next_us().is_some_and(|next_us| next_us <= until_us) {
-            if timeline.run().world().events() >= most {
+            if timeline.run().world().events() >= event_limit {
                 return;
             }
 
             timeline.step();
             let run = timeline.run();
-            if run.violations().len() > known && self.is_struck(run) || told && timeline.is_at_end() {
+            let has_new_violation = run.violations().len() > known_violations && self.is_struck(run);
+            if has_new_violation || (in_walkthrough && timeline.is_at_end()) {
                 return;
             }
         }
@@ -429,9 +436,9 @@ impl Tank {
 
         self.0.earlier.borrow_mut().retain(|earlier| matches!(earlier, Earlier::Document(..)));
         // There is no way back to an unsaved run, such as that of a lesson's earlier step.
-        if !self.0.keeper.id().is_empty()
-            && (before.run().world().events() > 0 || before.branches().count() > 1)
-        {
+        let is_saved = !self.0.keeper.id().is_empty();
+        let has_history = before.run().world().events() > 0 || before.branches().count() > 1;
+        if is_saved && has_history {
             self.push_earlier(Earlier::Document(self.0.keeper.id(), Box::new(before.document())));
         }
 

@@ -324,7 +324,8 @@ pub fn fault_text(fault: Fault) -> (Said, Said) {
 /// A schedule in a few words: "crash a server every 5 s for 1 s".
 #[must_use]
 pub fn schedule_text(schedule: &Schedule) -> Said {
-    let (fault, every) = (fault_text(schedule.fault).0, Arg::Time(schedule.every_us));
+    let fault = fault_text(schedule.fault).0;
+    let every = Arg::Time(schedule.every_us);
     match schedule.for_us {
         Some(us) => say!("panel-schedule-for", fault, every, length = Arg::Time(us)),
         None => say!("panel-schedule", fault, every),

@@ -25,7 +25,8 @@ pub struct DoProps {
 /// can be read.
 #[component]
 pub fn DoButton(props: &DoProps) -> Html {
-    let (tank, page) = (use_tank(), use_page());
+    let tank = use_tank();
+    let page = use_page();
     let DoProps { act, on, shows_key, skips_tab } = *props;
     let has_key = page.takes_shortcut(act.key) && !act.key.is_empty();
     let look = use_view_of(tank.clone(), page.clone(), move |tank, page| act.look(&Scene { tank, page }, on));

@@ -10,9 +10,9 @@ use crate::ui::words::schedule_text;
 const CLUSTER: Do = Do { place: Place::Cluster, ..ROW };
 
 /// Returns the two sides of the partition being built, or `None` if one is empty.
-fn sides(scene: &Scene) -> Option<Vec<ServerSet>> {
-    let all = ServerSet::first(scene.world(|world| world.servers().len() as u8));
-    let side = scene.page.partition.filter(|side| !side.is_empty() && *side != all)?;
+fn sides(context: &Scene) -> Option<Vec<ServerSet>> {
+    let all = ServerSet::first(context.world(|world| world.servers().len() as u8));
+    let side = context.page.partition.filter(|side| !side.is_empty() && *side != all)?;
     Some(vec![all.minus(side), side])
 }
 
@@ -34,7 +34,7 @@ pub const ROWS: &[Do] = &[
         key: "C",
         command: "put",
         told: Some(|| say!("act-ask-key")),
-        does: Does::This(|scene, _| _ = super::ask(scene.tank, "", None, None)),
+        does: Does::This(|context, _| _ = super::ask(context.tank, "", None, None)),
         ..ROW
     },
     Do {
@@ -42,7 +42,7 @@ pub const ROWS: &[Do] = &[
         command: "kill",
         label: Text::Is(|| say!("act-crash-leader")),
         hint: Text::Is(|| say!("act-crash-leader-hint")),
-        unless: |scene, _| scene.world(leader).is_none().then(|| say!("act-no-leader")),
+        unless: |context, _| context.world(leader).is_none().then(|| say!("act-no-leader")),
         does: Does::Actions(|world, _| {
             leader(world).map(|server| vec![Action::Crash { server }]).unwrap_or_default()
         }),
@@ -52,7 +52,7 @@ pub const ROWS: &[Do] = &[
         name: "restart-leader",
         key: "R",
         told: Some(|| say!("act-restart-leader-key")),
-        unless: |scene, _| scene.world(leader).is_none().then(|| say!("act-no-leader")),
+        unless: |context, _| context.world(leader).is_none().then(|| say!("act-no-leader")),
         does: Does::Actions(|world, _| {
             leader(world)
                 .map(|server| vec![Action::Crash { server }, Action::Restart { server }])
@@ -65,7 +65,7 @@ pub const ROWS: &[Do] = &[
         key: "B",
         label: Text::Is(|| say!("act-bring-all-back")),
         hint: Text::Is(|| say!("act-bring-all-back-key")),
-        unless: |scene, _| scene.world(bring_all_back).is_empty().then(|| say!("act-all-run")),
+        unless: |context, _| context.world(bring_all_back).is_empty().then(|| say!("act-all-run")),
         does: Does::Actions(|world, _| bring_all_back(world)),
         ..ROW
     },
@@ -76,8 +76,8 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-partition")),
         hint: Text::Is(|| say!("act-partition-hint")),
         told: Some(|| say!("act-partition-key")),
-        shows: |scene, _| scene.page.partition.is_none(),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Partition(true))),
+        shows: |context, _| context.page.partition.is_none(),
+        does: Does::This(|context, _| context.page.dispatch(Change::Partition(true))),
         ..CLUSTER
     },
     Do {
@@ -86,7 +86,7 @@ pub const ROWS: &[Do] = &[
         command: "heal",
         label: Text::Is(|| say!("act-heal")),
         hint: Text::Is(|| say!("act-heal-hint")),
-        shows: |scene, _| scene.page.partition.is_none(),
+        shows: |context, _| context.page.partition.is_none(),
         does: Does::Actions(|_, _| vec![Action::Heal]),
         ..CLUSTER
     },
@@ -98,12 +98,12 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-cut")),
         hint: Text::Is(|| say!("act-cut-hint")),
         class: "primary",
-        shows: |scene, _| scene.page.partition.is_some(),
-        unless: |scene, _| sides(scene).is_none().then(|| say!("act-no-side")),
-        does: Does::This(|scene, _| {
-            if let Some(groups) = sides(scene) {
-                super::act(scene.tank, Action::Partition { groups });
-                scene.page.dispatch(Change::Partition(false));
+        shows: |context, _| context.page.partition.is_some(),
+        unless: |context, _| sides(context).is_none().then(|| say!("act-no-side")),
+        does: Does::This(|context, _| {
+            if let Some(groups) = sides(context) {
+                super::act(context.tank, Action::Partition { groups });
+                context.page.dispatch(Change::Partition(false));
             }
         }),
         ..ROW
@@ -113,21 +113,21 @@ pub const ROWS: &[Do] = &[
         place: Place::Partition,
         label: Text::Is(|| say!("act-cancel-partition")),
         hint: Text::Is(|| say!("act-cancel-partition-hint")),
-        shows: |scene, _| scene.page.partition.is_some(),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Partition(false))),
+        shows: |context, _| context.page.partition.is_some(),
+        does: Does::This(|context, _| context.page.dispatch(Change::Partition(false))),
         ..ROW
     },
     Do {
         name: "calm",
         command: "schedule",
-        label: Text::Of(|scene, _| {
-            say!("act-calm", count = scene.world(|world| world.schedules().running().len()))
+        label: Text::Of(|context, _| {
+            say!("act-calm", count = context.world(|world| world.schedules().running().len()))
         }),
-        hint: Text::Of(|scene, _| {
-            let running = scene.world(|world| all(world.schedules().running().iter().map(schedule_text)));
+        hint: Text::Of(|context, _| {
+            let running = context.world(|world| all(world.schedules().running().iter().map(schedule_text)));
             say!("act-calm-hint", running)
         }),
-        shows: |scene, _| scene.world(|world| !world.schedules().running().is_empty()),
+        shows: |context, _| context.world(|world| !world.schedules().running().is_empty()),
         does: Does::Actions(|_, _| vec![Action::Calm]),
         ..CLUSTER
     },
@@ -137,7 +137,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-manual")),
         hint: Text::Is(|| say!("act-manual-hint")),
         told: Some(|| say!("act-manual-key")),
-        pressed: Some(|scene| scene.world(World::is_manual)),
+        pressed: Some(|context| context.world(World::is_manual)),
         does: Does::Actions(|world, _| vec![Action::Manual { on: !world.is_manual() }]),
         ..CLUSTER
     },

@@ -21,7 +21,7 @@ pub fn refusal(tank: &Tank, action: &Action) -> Option<Refusal> {
         | Action::StallDisk { server, .. } = *action
         {
             // The world would accept this, but a retired server never uses its clock or disk again.
-            if world.server(server).is_some_and(|it| it.retired) {
+            if world.server(server).is_some_and(|server| server.retired) {
                 return Some(Refusal::Retired { server });
             }
         }
@@ -45,5 +45,5 @@ pub fn act(tank: &Tank, action: Action) {
 
 /// Executes a line of the console, and returns the answers. No lesson restricts the console.
 pub fn execute(tank: &Tank, shell: &mut Shell, line: &str) -> Vec<Line> {
-    tank.apply_actions(|run, note| shell.execute_noting(line, run, note))
+    tank.apply_actions(|run, save| shell.execute_noting(line, run, save))
 }

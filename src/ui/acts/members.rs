@@ -12,30 +12,30 @@ const MEMBERSHIP: Do = Do { on: Kind::Server, place: Place::Membership, class: "
 const ADD: Do = Do {
     place: Place::Members,
     command: "add",
-    shows: |scene, _| next(scene).is_some(),
+    shows: |context, _| next(context).is_some(),
     unless: no_other,
     ..ROW
 };
 
 /// Returns the id of the next server to add, or `None` if the cluster is full.
-fn next(scene: &Scene) -> Option<ServerId> {
-    ServerId::new(scene.world(|world| world.servers().len() as u8) + 1)
+fn next(context: &Scene) -> Option<ServerId> {
+    ServerId::new(context.world(|world| world.servers().len() as u8) + 1)
 }
 
 /// Returns the name of the next server to add, for labels.
-fn next_name(scene: &Scene) -> Arg {
-    next(scene).map_or_else(|| "".into(), Arg::from)
+fn next_name(context: &Scene) -> Arg {
+    next(context).map_or_else(|| "".into(), Arg::from)
 }
 
-fn no_other(scene: &Scene, _: On) -> Option<Said> {
-    scene.world(|world| in_sight(world).is_joint()).then(|| say!("act-change-under-way"))
+fn no_other(context: &Scene, _: On) -> Option<Said> {
+    context.world(|world| in_sight(world).is_joint()).then(|| say!("act-change-under-way"))
 }
 
 /// Boots a new server, selects it, and asks the leader to add it. If the leader refuses, the server stays
 /// outside the cluster and a notice says why.
-fn add(scene: &Scene, learner: bool) {
-    let tank = scene.tank;
-    let Some(server) = next(scene) else {
+fn add(context: &Scene, learner: bool) {
+    let tank = context.tank;
+    let Some(server) = next(context) else {
         return tank.notify(Tone::Trouble, sentence(Refusal::Full));
     };
     if let Err(why) = super::attempt(tank, Action::Boot { server }) {
@@ -55,23 +55,23 @@ fn change(on: On, change: fn(ServerId) -> Change) -> Vec<Action> {
 }
 
 /// Whether the displayed configuration allows this change for the target server.
-fn can(scene: &Scene, on: On, change: fn(ServerId) -> Change) -> bool {
+fn can(context: &Scene, on: On, change: fn(ServerId) -> Change) -> bool {
     let On::Server(id) = on else { return false };
-    scene.world(|world| in_sight(world).changed_by(change(id)).is_ok())
+    context.world(|world| in_sight(world).changed_by(change(id)).is_ok())
 }
 
 /// Whether the server is a member already.
-fn is_member(scene: &Scene, on: On) -> bool {
+fn is_member(context: &Scene, on: On) -> bool {
     let On::Server(id) = on else { return false };
-    scene.world(|world| in_sight(world).members().contains(id))
+    context.world(|world| in_sight(world).members().contains(id))
 }
 
 /// Whether leadership can be transferred to the target: a running voter that is not the leader.
-fn may_lead(scene: &Scene, on: On) -> bool {
+fn may_lead(context: &Scene, on: On) -> bool {
     let On::Server(id) = on else { return false };
     let follows =
         |world: &World| world.server(id).is_some_and(|server| server.up && !server.node.is_leader());
-    scene.world(|world| in_sight(world).voters.contains(id) && follows(world))
+    context.world(|world| in_sight(world).voters.contains(id) && follows(world))
 }
 
 pub const ROWS: &[Do] = &[
@@ -79,11 +79,11 @@ pub const ROWS: &[Do] = &[
         name: "add",
         place: Place::Stage,
         key: "+",
-        label: Text::Of(|scene, _| say!("act-add", server = next_name(scene))),
-        hint: Text::Of(|scene, _| say!("act-add-hint", server = next_name(scene))),
+        label: Text::Of(|context, _| say!("act-add", server = next_name(context))),
+        hint: Text::Of(|context, _| say!("act-add-hint", server = next_name(context))),
         told: Some(|| say!("act-add-key")),
         class: "small",
-        does: Does::This(|scene, _| add(scene, false)),
+        does: Does::This(|context, _| add(context, false)),
         ..ADD
     },
     Do {
@@ -94,22 +94,22 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-members")),
         hint: Text::Is(|| say!("act-members-hint")),
         class: "small",
-        does: Does::This(|scene, _| scene.tank.select(Some(Selected::Members))),
+        does: Does::This(|context, _| context.tank.select(Some(Selected::Members))),
         ..ROW
     },
     Do {
         name: "add-voter",
-        label: Text::Of(|scene, _| say!("act-add-voter", server = next_name(scene))),
-        hint: Text::Of(|scene, _| say!("act-add-voter-hint", server = next_name(scene))),
-        does: Does::This(|scene, _| add(scene, false)),
+        label: Text::Of(|context, _| say!("act-add-voter", server = next_name(context))),
+        hint: Text::Of(|context, _| say!("act-add-voter-hint", server = next_name(context))),
+        does: Does::This(|context, _| add(context, false)),
         ..ADD
     },
     Do {
         name: "add-learner",
         command: "learner",
-        label: Text::Of(|scene, _| say!("act-add-learner", server = next_name(scene))),
-        hint: Text::Of(|scene, _| say!("act-add-learner-hint", server = next_name(scene))),
-        does: Does::This(|scene, _| add(scene, true)),
+        label: Text::Of(|context, _| say!("act-add-learner", server = next_name(context))),
+        hint: Text::Of(|context, _| say!("act-add-learner-hint", server = next_name(context))),
+        does: Does::This(|context, _| add(context, true)),
         ..ADD
     },
     Do {
@@ -118,7 +118,7 @@ pub const ROWS: &[Do] = &[
         command: "leave",
         label: Text::Is(|| say!("act-leave")),
         hint: Text::Is(|| say!("act-leave-hint")),
-        shows: |scene, _| scene.world(|world| in_sight(world).is_joint()),
+        shows: |context, _| context.world(|world| in_sight(world).is_joint()),
         does: Does::Actions(|_, _| vec![Action::Change { change: Change::Leave, at: None }]),
         ..ROW
     },
@@ -138,18 +138,18 @@ pub const ROWS: &[Do] = &[
     Do {
         name: "make-learner",
         command: "learner",
-        label: Text::Of(|scene, on| say!("act-make-learner", member = is_member(scene, on))),
+        label: Text::Of(|context, on| say!("act-make-learner", member = is_member(context, on))),
         hint: Text::Is(|| say!("act-make-learner-hint")),
-        shows: |scene, on| can(scene, on, Change::Learner),
+        shows: |context, on| can(context, on, Change::Learner),
         does: Does::Actions(|_, on| change(on, Change::Learner)),
         ..MEMBERSHIP
     },
     Do {
         name: "promote",
         command: "add",
-        label: Text::Of(|scene, on| say!("act-promote", member = is_member(scene, on))),
+        label: Text::Of(|context, on| say!("act-promote", member = is_member(context, on))),
         hint: Text::Is(|| say!("act-promote-hint")),
-        shows: |scene, on| can(scene, on, Change::Add),
+        shows: |context, on| can(context, on, Change::Add),
         does: Does::Actions(|_, on| change(on, Change::Add)),
         ..MEMBERSHIP
     },
@@ -158,7 +158,7 @@ pub const ROWS: &[Do] = &[
         command: "remove",
         label: Text::Is(|| say!("act-remove")),
         hint: Text::Is(|| say!("act-remove-hint")),
-        shows: |scene, on| can(scene, on, Change::Remove),
+        shows: |context, on| can(context, on, Change::Remove),
         does: Does::Actions(|_, on| change(on, Change::Remove)),
         ..MEMBERSHIP
     },
@@ -167,7 +167,7 @@ pub const ROWS: &[Do] = &[
         command: "leave",
         label: Text::Is(|| say!("act-leave")),
         hint: Text::Is(|| say!("act-leave-hint")),
-        shows: |scene, on| can(scene, on, |_| Change::Leave),
+        shows: |context, on| can(context, on, |_| Change::Leave),
         does: Does::Actions(|_, on| change(on, |_| Change::Leave)),
         ..MEMBERSHIP
     },

@@ -19,14 +19,14 @@ fn way(on: On, action: impl FnOnce(ServerId, ServerId) -> Action) -> Vec<Action>
     if let On::Way(from, to) = on { vec![action(from, to)] } else { Vec::new() }
 }
 
-fn is_held(scene: &Scene, on: On) -> bool {
+fn is_held(context: &Scene, on: On) -> bool {
     let On::Message(name) = on else { return false };
-    scene.world(|world| world.network().packet(name).is_some_and(|packet| packet.held))
+    context.world(|world| world.network().packet(name).is_some_and(|packet| packet.held))
 }
 
-fn is_cut(scene: &Scene, on: On) -> bool {
+fn is_cut(context: &Scene, on: On) -> bool {
     let On::Way(from, to) = on else { return false };
-    scene.world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
+    context.world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
 }
 
 /// Returns the name of the target link's sender, for labels.
@@ -40,8 +40,13 @@ fn receiver(on: On) -> Arg {
 }
 
 pub const ROWS: &[Do] = &[
-    shortcut("next-message", "M", || say!("act-next-message-key"), |scene, _| select_next(scene, 1)),
-    shortcut("previous-message", "N", || say!("act-previous-message-key"), |scene, _| select_next(scene, -1)),
+    shortcut("next-message", "M", || say!("act-next-message-key"), |context, _| select_next(context, 1)),
+    shortcut(
+        "previous-message",
+        "N",
+        || say!("act-previous-message-key"),
+        |context, _| select_next(context, -1),
+    ),
     Do {
         name: "deliver",
         beside: true,
@@ -78,7 +83,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-hold")),
         hint: Text::Is(|| say!("act-hold-hint")),
         told: Some(|| say!("act-hold-key")),
-        shows: |scene, on| !is_held(scene, on),
+        shows: |context, on| !is_held(context, on),
         does: Does::Actions(|_, on| one(on, |message| Action::Hold { message })),
         ..MESSAGE
     },
@@ -97,7 +102,7 @@ pub const ROWS: &[Do] = &[
         command: "cut",
         label: Text::Is(|| say!("act-cut-way")),
         hint: Text::Of(|_, on| say!("act-cut-way-hint", from = sender(on), to = receiver(on))),
-        shows: |scene, on| !is_cut(scene, on),
+        shows: |context, on| !is_cut(context, on),
         does: Does::Actions(|_, on| way(on, |from, to| Action::Cut { from, to })),
         ..WAY
     },
@@ -132,23 +137,23 @@ pub const ROWS: &[Do] = &[
 ];
 
 /// Selects the next (`by` = 1) or previous (-1) message in flight, by arrival time.
-fn select_next(scene: &Scene, by: isize) {
-    let names = scene.world(|world| {
+fn select_next(context: &Scene, by: isize) {
+    let names = context.world(|world| {
         let names = world.network().packets().map(|packet| (packet.arrives_us, packet.name));
         crate::collections::by_key(names, |name| *name)
     });
-    let here = match scene.tank.selected() {
+    let here = match context.tank.selected() {
         Some(Selected::Message(name)) => names.iter().position(|(_, other)| *other == name),
         _ => None,
     };
 
     let count = names.len() as isize;
     if count == 0 {
-        scene.tank.notify(Tone::Note, say!("act-no-message"));
+        context.tank.notify(Tone::Note, say!("act-no-message"));
         return;
     }
 
     let first = if by > 0 { 0 } else { count - 1 };
     let place = here.map_or(first, |here| (here as isize + by).rem_euclid(count));
-    scene.tank.select(Some(Selected::Message(names[place as usize].1)));
+    context.tank.select(Some(Selected::Message(names[place as usize].1)));
 }

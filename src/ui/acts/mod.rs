@@ -35,6 +35,11 @@ use crate::ui::tank::{Selected, Tank, Tone};
 use crate::ui::words::{clip, sentence};
 use offered::is_offered;
 
+/// How many characters of an unknown command an error message quotes.
+const QUOTED_COMMAND_MAX: usize = 40;
+/// How many characters of an unknown server's name an error message quotes.
+const QUOTED_SERVER_MAX: usize = 20;
+
 /// The thing that a command is applied to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum On {
@@ -117,8 +122,8 @@ pub struct Scene<'a> {
 
 impl Scene<'_> {
     /// Calls `read` with the world at the current moment.
-    fn world<T>(&self, look: impl FnOnce(&World) -> T) -> T {
-        self.tank.with(|run| look(run.world()))
+    fn world<T>(&self, read: impl FnOnce(&World) -> T) -> T {
+        self.tank.with(|run| read(run.world()))
     }
 }
 
@@ -132,11 +137,11 @@ pub enum Text {
 }
 
 impl Text {
-    fn resolve(self, scene: &Scene, on: On) -> Option<Said> {
+    fn resolve(self, context: &Scene, target: On) -> Option<Said> {
         match self {
             Text::None => None,
             Text::Is(text) => Some(text()),
-            Text::Of(text) => Some(text(scene, on)),
+            Text::Of(text) => Some(text(context, target)),
         }
     }
 }
@@ -205,8 +210,8 @@ const ROW: Do = Do {
 };
 
 /// Defines a command that has a shortcut and no button.
-const fn shortcut(name: &'static str, key: &'static str, told: fn() -> Said, does: fn(&Scene, On)) -> Do {
-    Do { name, key, told: Some(told), does: Does::This(does), ..ROW }
+const fn shortcut(name: &'static str, key: &'static str, help: fn() -> Said, callback: fn(&Scene, On)) -> Do {
+    Do { name, key, told: Some(help), does: Does::This(callback), ..ROW }
 }
 
 /// Commands are compared by name, which is unique.
@@ -225,12 +230,12 @@ pub fn all() -> impl Iterator<Item = &'static Do> {
 
 /// Finds a command by name.
 pub fn named(name: &str) -> Option<&'static Do> {
-    all().find(|act| act.name == name)
+    all().find(|command| command.name == name)
 }
 
 /// Lists the commands whose buttons are at a location.
 pub fn at(place: Place) -> impl Iterator<Item = &'static Do> {
-    all().filter(move |act| act.place == place)
+    all().filter(move |command| command.place == place)
 }
 
 /// The current appearance of a command's button.
@@ -250,55 +255,60 @@ pub struct Look {
 impl Do {
     /// Returns the appearance of the command's button, or `None` if it is hidden.
     #[must_use]
-    pub fn look(&self, scene: &Scene, on: On) -> Option<Look> {
-        (self.is_offered(scene.tank) && (self.shows)(scene, on)).then(|| Look {
-            label: self.label.resolve(scene, on),
-            hint: self.hint.resolve(scene, on),
-            pressed: self.pressed.map(|pressed| pressed(scene)),
-            icon: self.icon.map(|icon| icon(scene)),
-            spoken: self.spoken.map(|spoken| spoken(scene)),
-            why_not: self.why_not(scene, on),
+    pub fn look(&self, context: &Scene, target: On) -> Option<Look> {
+        if !self.is_offered(context.tank) || !(self.shows)(context, target) {
+            return None;
+        }
+
+        Some(Look {
+            label: self.label.resolve(context, target),
+            hint: self.hint.resolve(context, target),
+            pressed: self.pressed.map(|pressed| pressed(context)),
+            icon: self.icon.map(|icon| icon(context)),
+            spoken: self.spoken.map(|spoken| spoken(context)),
+            why_not: self.why_not(context, target),
         })
     }
 
     /// Whether the open lesson allows this command. Lessons restrict only commands that affect the cluster.
     fn is_offered(&self, tank: &Tank) -> bool {
-        let by_lessons = || TOOLS.iter().any(|(name, _)| *name == self.name);
-        is_offered(tank, self.name) || !matches!(self.does, Does::Actions(_)) && !by_lessons()
+        let is_restrictable =
+            matches!(self.does, Does::Actions(_)) || TOOLS.iter().any(|(name, _)| *name == self.name);
+        !is_restrictable || is_offered(tank, self.name)
     }
 
     /// Returns why the command is unavailable now, as a clause without a full stop.
     #[must_use]
-    pub fn why_not(&self, scene: &Scene, on: On) -> Option<String> {
-        if !self.is_offered(scene.tank) {
+    pub fn why_not(&self, context: &Scene, target: On) -> Option<String> {
+        if !self.is_offered(context.tank) {
             return Some(say!("act-not-in-lesson").into());
         }
-        if let Some(why) = (self.unless)(scene, on) {
+        if let Some(why) = (self.unless)(context, target) {
             return Some(why.into());
         }
 
         let Does::Actions(actions) = self.does else { return None };
-        let first = scene.world(|world| actions(world, on).into_iter().next());
-        first.and_then(|action| door::refusal(scene.tank, &action)).map(|why| why.to_string())
+        let first = context.world(|world| actions(world, target).into_iter().next());
+        first.and_then(|action| door::refusal(context.tank, &action)).map(|why| why.to_string())
     }
 
     /// Returns the command's description for the list of shortcuts.
     #[must_use]
-    pub fn in_the_list_of_keys(&self, scene: &Scene) -> String {
-        self.told.map_or(self.hint, Text::Is).resolve(scene, On::All).map(String::from).unwrap_or_default()
+    pub fn in_the_list_of_keys(&self, context: &Scene) -> String {
+        self.told.map_or(self.hint, Text::Is).resolve(context, On::All).map(String::from).unwrap_or_default()
     }
 
     /// Runs the command, or shows a notice that says why it is unavailable.
-    pub fn perform(&self, scene: &Scene, on: On) {
-        if let Some(why) = self.why_not(scene, on) {
-            return scene.tank.notify(Tone::Trouble, sentence(why));
+    pub fn perform(&self, context: &Scene, target: On) {
+        if let Some(why) = self.why_not(context, target) {
+            return context.tank.notify(Tone::Trouble, sentence(why));
         }
 
         match self.does {
-            Does::This(does) => does(scene, on),
+            Does::This(callback) => callback(context, target),
             Does::Actions(actions) => {
-                for action in scene.world(|world| actions(world, on)) {
-                    door::act(scene.tank, action);
+                for action in context.world(|world| actions(world, target)) {
+                    door::act(context.tank, action);
                 }
             }
         }
@@ -317,31 +327,41 @@ impl Do {
 }
 
 /// Parses and runs a command such as `crash S1` or `crash:S1`. An error is a message for the user.
-pub fn perform_named(scene: &Scene, text: &str) -> Result<(), String> {
+pub fn perform_named(context: &Scene, text: &str) -> Result<(), String> {
     let mut words = text.split([' ', ':', '+']).filter(|word| !word.is_empty());
     let name = words.next().unwrap_or_default();
-    let act = named(name).ok_or_else(|| {
-        say!("act-unknown", name = clip(name, 40), names = list(all().map(|act| act.name))).to_string()
+    let command = named(name).ok_or_else(|| {
+        say!(
+            "act-unknown",
+            name = clip(name, QUOTED_COMMAND_MAX),
+            names = list(all().map(|command| command.name))
+        )
+        .to_string()
     })?;
-    let server = |word: Option<&str>| -> Result<ServerId, String> {
-        let word = word.ok_or_else(|| say!("act-needs-server", name).to_string())?;
-        let id = word.to_ascii_uppercase().parse::<ServerId>();
-        let there = id.ok().filter(|id| scene.world(|world| world.server(*id).is_some()));
-        there.ok_or_else(|| say!("act-no-server", server = clip(word, 20)).into())
-    };
 
-    let on = match act.on {
+    let target = match command.on {
         Kind::All => On::All,
-        Kind::Server => On::Server(server(words.next())?),
-        Kind::Way => On::Way(server(words.next())?, server(words.next())?),
-        Kind::Message => act.on_selected(scene.tank)?,
+        Kind::Server => On::Server(parse_server(context, name, words.next())?),
+        Kind::Way => {
+            On::Way(parse_server(context, name, words.next())?, parse_server(context, name, words.next())?)
+        }
+        Kind::Message => command.on_selected(context.tank)?,
     };
 
-    if let Some(why) = act.why_not(scene, on) {
+    if let Some(why) = command.why_not(context, target) {
         return Err(why);
     }
-    act.perform(scene, on);
+    command.perform(context, target);
     Ok(())
+}
+
+/// Parses an argument of the command `name` as a server that exists.
+fn parse_server(context: &Scene, name: &str, word: Option<&str>) -> Result<ServerId, String> {
+    let word = word.ok_or_else(|| say!("act-needs-server", name).to_string())?;
+    match word.to_ascii_uppercase().parse::<ServerId>() {
+        Ok(id) if context.world(|world| world.server(id).is_some()) => Ok(id),
+        _ => Err(say!("act-no-server", server = clip(word, QUOTED_SERVER_MAX)).into()),
+    }
 }
 
 #[cfg(test)]
@@ -350,8 +370,8 @@ mod tests {
     use crate::console::COMMANDS;
 
     #[test]
-    fn every_act_has_a_name_of_its_own() {
-        let names: Vec<&str> = all().map(|act| act.name).collect();
+    fn every_command_has_a_name_of_its_own() {
+        let names: Vec<&str> = all().map(|command| command.name).collect();
         let different = crate::collections::Set::from_iter(names.iter().copied());
         assert_eq!(names.len(), different.len());
         assert!(names.iter().all(|name| !name.is_empty() && !name.contains([' ', ':'])), "{names:?}");
@@ -360,52 +380,61 @@ mod tests {
     #[test]
     fn what_has_no_button_has_a_key() {
         let lost: Vec<&str> = all()
-            .filter(|act| act.place == Place::Nowhere && act.key.is_empty())
-            .map(|act| act.name)
+            .filter(|command| command.place == Place::Nowhere && command.key.is_empty())
+            .map(|command| command.name)
             .collect();
         assert_eq!(lost, [""; 0]);
     }
 
     #[test]
-    fn two_acts_share_a_key_only_if_one_takes_the_others_place() {
-        for act in all().filter(|act| !act.key.is_empty()) {
+    fn two_commands_share_a_key_only_if_one_takes_the_others_place() {
+        for command in all().filter(|command| !command.key.is_empty()) {
             let same: Vec<&Do> =
-                all().filter(|other| other.key == act.key && other.name != act.name).collect();
+                all().filter(|other| other.key == command.key && other.name != command.name).collect();
             assert!(
                 same.iter().all(|other| {
-                    let selection = [act.on, other.on].iter().filter(|on| **on == Kind::All).count() == 1;
-                    selection || other.on == act.on && other.place == act.place
+                    let selection = [command.on, other.on].iter().filter(|on| **on == Kind::All).count() == 1;
+                    selection || other.on == command.on && other.place == command.place
                 }),
                 "{}: {}",
-                act.key,
-                act.name
+                command.key,
+                command.name
             );
-            assert!(same.len() <= 1, "{}", act.key);
+            assert!(same.len() <= 1, "{}", command.key);
         }
     }
 
     #[test]
-    fn every_act_that_a_lesson_can_offer_is_there() {
+    fn every_command_that_a_lesson_can_offer_is_there() {
         for (name, _) in TOOLS {
             assert!(named(name).is_some(), "{name}");
         }
     }
 
     #[test]
-    fn the_console_knows_each_command_that_an_act_names() {
-        for act in all().filter(|act| !act.command.is_empty()) {
-            assert!(COMMANDS.iter().any(|help| help.name == act.command), "{}: {}", act.name, act.command);
+    fn the_console_knows_each_command_that_a_page_command_names() {
+        for command in all().filter(|command| !command.command.is_empty()) {
+            assert!(
+                COMMANDS.iter().any(|help| help.name == command.command),
+                "{}: {}",
+                command.name,
+                command.command
+            );
         }
     }
 
     #[test]
     fn every_button_has_words_and_says_what_it_is_for() {
-        for act in all() {
-            assert!(!matches!(act.label, Text::None) || act.place == Place::Nowhere, "{}", act.name);
-            assert!(!matches!(act.hint, Text::None) || act.told.is_some(), "{}", act.name);
-            if let Text::Is(hint) = act.hint {
+        for command in all() {
+            assert!(
+                !matches!(command.label, Text::None) || command.place == Place::Nowhere,
+                "{}",
+                command.name
+            );
+            assert!(!matches!(command.hint, Text::None) || command.told.is_some(), "{}", command.name);
+            if let Text::Is(hint) = command.hint {
                 let hint = hint().to_string();
-                assert!(!hint.ends_with('.'), "{}: {hint}", act.name);
+                assert!(!hint.ends_with('.'), "{}: {hint}", command.name);
             }
         }
     }

@@ -33,8 +33,8 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-diagram")),
         hint: Text::Is(|| say!("act-diagram-hint")),
         told: Some(|| say!("act-diagram-key")),
-        pressed: Some(|scene| scene.page.diagram_open),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Diagram(!scene.page.diagram_open))),
+        pressed: Some(|context| context.page.diagram_open),
+        does: Does::This(|context, _| context.page.dispatch(Change::Diagram(!context.page.diagram_open))),
         ..ROW
     },
     Do {
@@ -42,11 +42,11 @@ pub const ROWS: &[Do] = &[
         place: Place::Begin,
         key: "0",
         label: Text::Is(|| say!("act-reset")),
-        hint: Text::Of(|scene, _| {
-            say!("act-reset-hint", seed = scene.world(|world| world.setup().seed.to_string()))
+        hint: Text::Of(|context, _| {
+            say!("act-reset-hint", seed = context.world(|world| world.setup().seed.to_string()))
         }),
         told: Some(|| say!("act-reset-key")),
-        does: Does::This(|scene, _| begin::reset_same(scene.tank)),
+        does: Does::This(|context, _| begin::reset_same(context.tank)),
         ..ROW
     },
     Do {
@@ -54,40 +54,40 @@ pub const ROWS: &[Do] = &[
         place: Place::Begin,
         label: Text::Is(|| say!("act-new-seed")),
         hint: Text::Is(|| say!("act-new-seed-hint")),
-        does: Does::This(|scene, _| begin::reset_seed(scene.tank)),
+        does: Does::This(|context, _| begin::reset_seed(context.tank)),
         ..ROW
     },
     shortcut(
         "replication-scenario",
         "L",
         || say!("act-replication-scenario-key"),
-        |scene, _| {
-            let tank = scene.page.enter_explore();
+        |context, _| {
+            let tank = context.page.enter_explore();
             if begin::begin(&tank, &Setup::new(5, 1), Start::State(REPLICATION.into())) {
                 tank.pause();
             }
         },
     ),
-    shortcut("console", "/", || say!("act-console-key"), |scene, _| scene.page.dispatch(Change::Console)),
+    shortcut("console", "/", || say!("act-console-key"), |context, _| context.page.dispatch(Change::Console)),
     Do {
         name: "show-examples",
         label: Text::Is(|| say!("page-tab", name = "examples")),
         hint: Text::Is(|| say!("act-show-examples-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Examples))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Tab(SidebarTab::Examples))),
         ..HEADER
     },
     Do {
         name: "show-rules",
         label: Text::Is(|| say!("page-tab", name = "rules")),
         hint: Text::Is(|| say!("act-show-rules-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Rules))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Tab(SidebarTab::Rules))),
         ..TOOLBAR
     },
     Do {
         name: "show-search",
         label: Text::Is(|| say!("page-tab", name = "search")),
         hint: Text::Is(|| say!("act-show-search-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tab(SidebarTab::Search))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Tab(SidebarTab::Search))),
         ..TOOLBAR
     },
     Do {
@@ -95,19 +95,19 @@ pub const ROWS: &[Do] = &[
         key: "Ctrl K",
         label: Text::Is(|| say!("act-palette")),
         hint: Text::Is(|| say!("act-palette-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Palette))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Palette))),
         ..TOOLBAR
     },
     Do {
         name: "why",
         key: "Q",
         told: Some(|| say!("act-why-key")),
-        unless: |scene, _| {
-            let has_news = scene.tank.with(|run| matches!(headline(run, EventId(0)), Headline::Found(_)));
+        unless: |context, _| {
+            let has_news = context.tank.with(|run| matches!(headline(run, EventId(0)), Headline::Found(_)));
             (!has_news).then(|| say!("act-nothing-happened"))
         },
-        does: Does::This(|scene, _| {
-            scene.tank.select(scene.tank.with(latest).map(Selected::Question));
+        does: Does::This(|context, _| {
+            context.tank.select(context.tank.with(latest).map(Selected::Question));
         }),
         ..ROW
     },
@@ -117,14 +117,14 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-setup")),
         hint: Text::Is(|| say!("act-setup-hint")),
         told: Some(|| say!("act-setup-key")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Setup))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Setup))),
         ..TOOLBAR
     },
     Do {
         name: "runs",
         label: Text::Is(|| say!("act-runs")),
         hint: Text::Is(|| say!("act-runs-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Runs))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Runs))),
         ..FILE
     },
     Do {
@@ -138,7 +138,7 @@ pub const ROWS: &[Do] = &[
         name: "save",
         label: Text::Is(|| say!("act-save")),
         hint: Text::Is(|| say!("act-save-hint")),
-        does: Does::This(|scene, _| begin::save(scene.tank)),
+        does: Does::This(|context, _| begin::save(context.tank)),
         ..FILE
     },
     Do {
@@ -146,33 +146,33 @@ pub const ROWS: &[Do] = &[
         key: "Y",
         label: Text::Is(|| say!("act-share")),
         hint: Text::Is(|| say!("act-share-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Share))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Share))),
         ..HEADER
     },
     Do {
         name: "tools",
         label: Text::Is(|| say!("act-tools")),
-        hint: Text::Of(|scene, _| {
-            if scene.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
+        hint: Text::Of(|context, _| {
+            if context.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
         }),
-        pressed: Some(|scene| scene.page.tools),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Tools(!scene.page.tools))),
+        pressed: Some(|context| context.page.tools),
+        does: Does::This(|context, _| context.page.dispatch(Change::Tools(!context.page.tools))),
         ..HEADER
     },
     Do {
         name: "ring",
         label: Text::Is(|| say!("act-ring")),
         hint: Text::Is(|| say!("act-ring-hint")),
-        pressed: Some(|scene| scene.page.arrangement == Some(Arrangement::Ring)),
-        does: Does::This(|scene, _| arrange(scene, Arrangement::Ring)),
+        pressed: Some(|context| context.page.arrangement == Some(Arrangement::Ring)),
+        does: Does::This(|context, _| arrange(context, Arrangement::Ring)),
         ..TOOLBAR
     },
     Do {
         name: "rows",
         label: Text::Is(|| say!("act-rows")),
         hint: Text::Is(|| say!("act-rows-hint")),
-        pressed: Some(|scene| scene.page.arrangement == Some(Arrangement::Rows)),
-        does: Does::This(|scene, _| arrange(scene, Arrangement::Rows)),
+        pressed: Some(|context| context.page.arrangement == Some(Arrangement::Rows)),
+        does: Does::This(|context, _| arrange(context, Arrangement::Rows)),
         ..TOOLBAR
     },
     Do {
@@ -181,22 +181,22 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-export")),
         hint: Text::Is(|| say!("act-export-hint")),
         told: Some(|| say!("act-export-key")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Export))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Export))),
         ..FILE
     },
     Do {
         name: "theme",
-        label: Text::Of(|scene, _| say!("act-theme", theme = scene.page.theme.name())),
-        hint: Text::Of(|scene, _| say!("act-theme-hint", next = scene.page.theme.next().name())),
-        spoken: Some(|scene| say!("act-theme-spoken", theme = scene.page.theme.name())),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Theme(scene.page.theme.next()))),
+        label: Text::Of(|context, _| say!("act-theme", theme = context.page.theme.name())),
+        hint: Text::Of(|context, _| say!("act-theme-hint", next = context.page.theme.next().name())),
+        spoken: Some(|context| say!("act-theme-spoken", theme = context.page.theme.name())),
+        does: Does::This(|context, _| context.page.dispatch(Change::Theme(context.page.theme.next()))),
         ..TOOLBAR
     },
     Do {
         name: "language",
         // Label the button in the target language, since its user may not read the current one.
-        label: Text::Of(|scene, _| say!("act-language", name = scene.page.language.next().name)),
-        hint: Text::Of(|scene, _| say!("act-language-hint", next = scene.page.language.next().code)),
+        label: Text::Of(|context, _| say!("act-language", name = context.page.language.next().name)),
+        hint: Text::Of(|context, _| say!("act-language-hint", next = context.page.language.next().code)),
         does: Does::This(switch_language),
         ..HEADER
     },
@@ -207,18 +207,18 @@ pub const ROWS: &[Do] = &[
         hint: Text::Is(|| say!("act-keys-hint")),
         told: Some(|| say!("act-keys-key")),
         spoken: Some(|_| say!("act-keys-spoken")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Keys))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Keys))),
         ..TOOLBAR
     },
     Do {
         name: "present",
         key: "I",
-        label: Text::Of(|scene, _| say!("act-present", on = scene.page.layout == Layout::Present)),
-        hint: Text::Of(|scene, _| say!("act-present-hint", on = scene.page.layout == Layout::Present)),
+        label: Text::Of(|context, _| say!("act-present", on = context.page.layout == Layout::Present)),
+        hint: Text::Of(|context, _| say!("act-present-hint", on = context.page.layout == Layout::Present)),
         told: Some(|| say!("act-present-key")),
-        shows: |scene, _| scene.page.layout != Layout::Embed,
-        does: Does::This(|scene, _| {
-            scene.page.dispatch(Change::Present(scene.page.layout == Layout::Workbench));
+        shows: |context, _| context.page.layout != Layout::Embed,
+        does: Does::This(|context, _| {
+            context.page.dispatch(Change::Present(context.page.layout == Layout::Workbench));
         }),
         ..FILE
     },
@@ -227,33 +227,35 @@ pub const ROWS: &[Do] = &[
         key: "J",
         label: Text::Is(|| say!("term-glossary")),
         hint: Text::Is(|| say!("term-glossary-hint")),
-        does: Does::This(|scene, _| scene.page.dispatch(Change::Open(Open::Glossary))),
+        does: Does::This(|context, _| context.page.dispatch(Change::Open(Open::Glossary))),
         ..ROW
     },
     shortcut(
         "close",
         "Esc",
         || say!("act-close-key"),
-        |scene, _| {
-            if scene.page.layout == Layout::Present {
-                scene.page.dispatch(Change::Present(false));
-            } else if scene.page.partition.is_some() {
-                scene.page.dispatch(Change::Partition(false));
+        |context, _| {
+            if context.page.layout == Layout::Present {
+                context.page.dispatch(Change::Present(false));
+            } else if context.page.partition.is_some() {
+                context.page.dispatch(Change::Partition(false));
             } else {
-                scene.tank.select(None);
+                context.tank.select(None);
             }
         },
     ),
 ];
 
 /// Chooses an arrangement. Choosing it again leaves the choice to the page.
-fn arrange(scene: &Scene, arrangement: Arrangement) {
-    scene.page.dispatch(Change::Arrange(Some(arrangement).filter(|it| scene.page.arrangement != Some(*it))));
+fn arrange(context: &Scene, arrangement: Arrangement) {
+    context
+        .page
+        .dispatch(Change::Arrange(Some(arrangement).filter(|it| context.page.arrangement != Some(*it))));
 }
 
 /// Switches to the next language once its catalogue has loaded, or shows an error.
-fn switch_language(scene: &Scene, _: On) {
-    let page = scene.page.clone();
+fn switch_language(context: &Scene, _: On) {
+    let page = context.page.clone();
     spawn_local(async move {
         match language::speak(page.language.next()).await {
             Ok(()) => page.dispatch(Change::Language),

@@ -102,8 +102,9 @@ impl Sea {
 
         let running = world.schedules().running();
         for schedule in running {
-            let of_a_sea = SEAS.iter().flat_map(Sea::schedules).any(|action| action == schedule.action());
-            if of_a_sea && self.faults.iter().all(|(fault, ..)| *fault != schedule.fault) {
+            let is_from_preset =
+                SEAS.iter().flat_map(Sea::schedules).any(|action| action == schedule.action());
+            if is_from_preset && self.faults.iter().all(|(fault, ..)| *fault != schedule.fault) {
                 actions.push(Action::Schedule { fault: schedule.fault, every_us: 0, for_us: None });
             }
         }
@@ -120,7 +121,7 @@ const fn row<const AT: usize>(name: &'static str) -> Do {
         place: Place::Seas,
         label: Text::Is(|| say!("act-sea", sea = SEAS[AT].name)),
         hint: Text::Is(|| say!("act-sea-hint", sea = SEAS[AT].name)),
-        pressed: Some(|scene| scene.world(|world| SEAS[AT].changes(world).is_empty())),
+        pressed: Some(|context| context.world(|world| SEAS[AT].changes(world).is_empty())),
         does: Does::Actions(|world, _| SEAS[AT].changes(world)),
         ..ROW
     }
@@ -149,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sea_replaces_any_other_and_leaves_the_rest_alone() {
+    fn a_preset_replaces_any_other_and_leaves_the_rest_alone() {
         let options = Options { pre_vote: true, workload_every_us: 100_000, ..Options::raftscope() };
         let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(5, 1) }).unwrap();
         let own = Action::Schedule { fault: Fault::Transfer, every_us: 700_000, for_us: None };

@@ -37,8 +37,8 @@ fn one(on: On, action: impl FnOnce(ServerId) -> Action) -> Vec<Action> {
 }
 
 /// Whether the target server satisfies a predicate.
-fn is(scene: &Scene, on: On, so: impl FnOnce(&Server) -> bool) -> bool {
-    scene.world(|world| id(on).and_then(|id| world.server(id)).is_some_and(so))
+fn is(context: &Scene, on: On, so: impl FnOnce(&Server) -> bool) -> bool {
+    context.world(|world| id(on).and_then(|id| world.server(id)).is_some_and(so))
 }
 
 fn leads(server: &Server) -> bool {
@@ -50,14 +50,15 @@ fn disk(world: &World, on: On, change: impl FnOnce(&mut bool, &mut Option<TimerR
     let Some((server, disk)) = id(on).and_then(|id| Some((id, &world.server(id)?.disk))) else {
         return Vec::new();
     };
-    let (mut lies, mut fsync) = (disk.lies, disk.fsync);
+    let mut lies = disk.lies;
+    let mut fsync = disk.fsync;
     change(&mut lies, &mut fsync);
     vec![Action::SetDisk { server, lies, fsync }]
 }
 
-fn wipes_outside_the_model(scene: &Scene, on: On) -> bool {
+fn wipes_outside_the_model(context: &Scene, on: On) -> bool {
     id(on).is_some_and(|server| {
-        scene.world(|world| Action::Wipe { server }.is_outside_fault_model(world.rules()))
+        context.world(|world| Action::Wipe { server }.is_outside_fault_model(world.rules()))
     })
 }
 
@@ -84,8 +85,8 @@ fn next_timeouts(world: &World, count: usize) -> Vec<Action> {
 }
 
 /// Why no election timer can expire.
-fn no_timer(scene: &Scene) -> Option<Said> {
-    scene.world(|world| next_timeouts(world, 1).is_empty()).then(|| say!("act-no-timer"))
+fn no_timer(context: &Scene) -> Option<Said> {
+    context.world(|world| next_timeouts(world, 1).is_empty()).then(|| say!("act-no-timer"))
 }
 
 /// A number above every value of x that a server has applied or has yet to apply, so that competing entries differ.
@@ -110,7 +111,7 @@ pub const ROWS: &[Do] = &[
         on: Kind::Server,
         key: "1 … 9",
         told: Some(|| say!("act-select-key")),
-        does: Does::This(|scene, on| scene.tank.select(id(on).map(Selected::Server))),
+        does: Does::This(|context, on| context.tank.select(id(on).map(Selected::Server))),
         ..ROW
     },
     Do {
@@ -122,7 +123,7 @@ pub const ROWS: &[Do] = &[
         hint: Text::Is(|| say!("act-crash-hint")),
         told: Some(|| say!("act-crash-key")),
         class: "danger",
-        shows: |scene, on| is(scene, on, |server| server.up),
+        shows: |context, on| is(context, on, |server| server.up),
         does: Does::Actions(|_, on| one(on, |server| Action::Crash { server })),
         ..SERVER
     },
@@ -133,7 +134,7 @@ pub const ROWS: &[Do] = &[
         command: "restart",
         label: Text::Is(|| say!("act-restart")),
         hint: Text::Is(|| say!("act-restart-hint")),
-        shows: |scene, on| is(scene, on, |server| !server.up),
+        shows: |context, on| is(context, on, |server| !server.up),
         does: Does::Actions(|_, on| one(on, |server| Action::Restart { server })),
         ..SERVER
     },
@@ -144,7 +145,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-pause-server")),
         hint: Text::Is(|| say!("act-pause-server-hint")),
         told: Some(|| say!("act-pause-server-key")),
-        shows: |scene, on| is(scene, on, |server| !server.paused),
+        shows: |context, on| is(context, on, |server| !server.paused),
         does: Does::Actions(|_, on| one(on, |server| Action::Pause { server })),
         ..SERVER
     },
@@ -155,7 +156,7 @@ pub const ROWS: &[Do] = &[
         command: "resume",
         label: Text::Is(|| say!("act-resume-server")),
         hint: Text::Is(|| say!("act-resume-server-hint")),
-        shows: |scene, on| is(scene, on, |server| server.paused),
+        shows: |context, on| is(context, on, |server| server.paused),
         does: Does::Actions(|_, on| one(on, |server| Action::Resume { server })),
         ..SERVER
     },
@@ -164,8 +165,8 @@ pub const ROWS: &[Do] = &[
         beside: true,
         key: "T",
         command: "timeout",
-        label: Text::Of(|scene, on| say!("act-fire", leads = is(scene, on, leads))),
-        hint: Text::Of(|scene, on| say!("act-fire-hint", leads = is(scene, on, leads))),
+        label: Text::Of(|context, on| say!("act-fire", leads = is(context, on, leads))),
+        hint: Text::Of(|context, on| say!("act-fire-hint", leads = is(context, on, leads))),
         told: Some(|| say!("act-fire-key")),
         does: Does::Actions(|world, on| {
             let leads = id(on).and_then(|id| world.server(id)).is_some_and(leads);
@@ -178,7 +179,7 @@ pub const ROWS: &[Do] = &[
         name: "next-timeout",
         key: "T",
         told: Some(|| say!("act-next-timeout-key")),
-        unless: |scene, _| no_timer(scene),
+        unless: |context, _| no_timer(context),
         does: Does::Actions(|world, _| next_timeouts(world, 1)),
         ..ROW
     },
@@ -186,7 +187,7 @@ pub const ROWS: &[Do] = &[
         name: "two-timeouts",
         key: "A",
         told: Some(|| say!("act-two-timeouts-key")),
-        unless: |scene, _| no_timer(scene),
+        unless: |context, _| no_timer(context),
         does: Does::Actions(|world, _| next_timeouts(world, 2)),
         ..ROW
     },
@@ -203,7 +204,7 @@ pub const ROWS: &[Do] = &[
         command: "submit",
         label: Text::Of(|_, on| say!("act-ask-server", server = name(on))),
         hint: Text::Of(|_, on| say!("act-ask-server-hint", server = name(on))),
-        does: Does::This(|scene, on| _ = super::ask(scene.tank, "", id(on), None)),
+        does: Does::This(|context, on| _ = super::ask(context.tank, "", id(on), None)),
         ..SERVER
     },
     Do {
@@ -211,7 +212,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-propose")),
         hint: Text::Is(|| say!("act-propose-hint")),
         // The client sends one request at a time, so a write that can't commit would block it.
-        shows: |scene, on| is(scene, on, leads),
+        shows: |context, on| is(context, on, leads),
         does: Does::Actions(|world, on| {
             one(on, |server| Action::Propose { server, op: Op::put("x", fresh_value(world).to_string()) })
         }),
@@ -223,7 +224,7 @@ pub const ROWS: &[Do] = &[
         command: "partition",
         label: Text::Is(|| say!("act-cut-off")),
         hint: Text::Is(|| say!("act-cut-off-hint")),
-        shows: |scene, on| scene.world(|world| world.servers().len() > 1 && !is_alone(world, on)),
+        shows: |context, on| context.world(|world| world.servers().len() > 1 && !is_alone(world, on)),
         does: Does::Actions(|world, on| {
             let mut groups = sides_without(world, on);
             groups.push(id(on).into_iter().collect());
@@ -237,7 +238,7 @@ pub const ROWS: &[Do] = &[
         command: "partition",
         label: Text::Is(|| say!("act-reconnect")),
         hint: Text::Is(|| say!("act-reconnect-hint")),
-        shows: |scene, on| scene.world(|world| world.servers().len() > 1 && is_alone(world, on)),
+        shows: |context, on| context.world(|world| world.servers().len() > 1 && is_alone(world, on)),
         does: Does::Actions(|world, on| {
             let mut groups = sides_without(world, on);
             if let (Some(largest), Some(server)) = (groups.first_mut(), id(on)) {
@@ -269,7 +270,7 @@ pub const ROWS: &[Do] = &[
         name: "slow-clock",
         label: Text::Is(|| say!("act-slow-clock")),
         hint: Text::Is(|| say!("act-slow-clock-hint")),
-        shows: |scene, on| is(scene, on, |server| server.clock_ppm != CLOCKS_PPM.0),
+        shows: |context, on| is(context, on, |server| server.clock_ppm != CLOCKS_PPM.0),
         does: Does::Actions(|_, on| one(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.0 })),
         ..CLOCK
     },
@@ -277,7 +278,7 @@ pub const ROWS: &[Do] = &[
         name: "exact-clock",
         label: Text::Is(|| say!("act-exact-clock")),
         hint: Text::Is(|| say!("act-exact-clock-hint")),
-        shows: |scene, on| is(scene, on, |server| server.clock_ppm != 0),
+        shows: |context, on| is(context, on, |server| server.clock_ppm != 0),
         does: Does::Actions(|_, on| one(on, |server| Action::SetClock { server, ppm: 0 })),
         ..CLOCK
     },
@@ -285,7 +286,7 @@ pub const ROWS: &[Do] = &[
         name: "fast-clock",
         label: Text::Is(|| say!("act-fast-clock")),
         hint: Text::Is(|| say!("act-fast-clock-hint")),
-        shows: |scene, on| is(scene, on, |server| server.clock_ppm != CLOCKS_PPM.1),
+        shows: |context, on| is(context, on, |server| server.clock_ppm != CLOCKS_PPM.1),
         does: Does::Actions(|_, on| one(on, |server| Action::SetClock { server, ppm: CLOCKS_PPM.1 })),
         ..CLOCK
     },
@@ -293,7 +294,7 @@ pub const ROWS: &[Do] = &[
         name: "common-disk",
         label: Text::Is(|| say!("act-common-disk")),
         hint: Text::Is(|| say!("act-common-disk-hint")),
-        shows: |scene, on| is(scene, on, |server| server.disk.fsync.is_some()),
+        shows: |context, on| is(context, on, |server| server.disk.fsync.is_some()),
         does: Does::Actions(|world, on| disk(world, on, |_, fsync| *fsync = None)),
         ..DISK
     },
@@ -301,7 +302,7 @@ pub const ROWS: &[Do] = &[
         name: "slow-disk",
         label: Text::Is(|| say!("act-slow-disk")),
         hint: Text::Is(|| say!("act-slow-disk-hint")),
-        shows: |scene, on| is(scene, on, |server| server.disk.fsync.is_none()),
+        shows: |context, on| is(context, on, |server| server.disk.fsync.is_none()),
         does: Does::Actions(|world, on| disk(world, on, |_, fsync| *fsync = Some(SLOW))),
         ..DISK
     },
@@ -315,8 +316,8 @@ pub const ROWS: &[Do] = &[
     Do {
         name: "wipe",
         command: "wipe",
-        label: Text::Of(|scene, on| say!("act-wipe", outside = wipes_outside_the_model(scene, on))),
-        hint: Text::Of(|scene, on| say!("act-wipe-hint", outside = wipes_outside_the_model(scene, on))),
+        label: Text::Of(|context, on| say!("act-wipe", outside = wipes_outside_the_model(context, on))),
+        hint: Text::Of(|context, on| say!("act-wipe-hint", outside = wipes_outside_the_model(context, on))),
         class: "small danger",
         does: Does::Actions(|_, on| one(on, |server| Action::Wipe { server })),
         ..FAULT
@@ -326,7 +327,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-honest-disk")),
         hint: Text::Is(|| say!("act-honest-disk-hint")),
         class: "small danger",
-        shows: |scene, on| is(scene, on, |server| server.disk.lies),
+        shows: |context, on| is(context, on, |server| server.disk.lies),
         does: Does::Actions(|world, on| disk(world, on, |lies, _| *lies = false)),
         ..DISK
     },
@@ -335,7 +336,7 @@ pub const ROWS: &[Do] = &[
         label: Text::Is(|| say!("act-lying-disk")),
         hint: Text::Is(|| say!("act-lying-disk-hint")),
         class: "small danger",
-        shows: |scene, on| is(scene, on, |server| !server.disk.lies),
+        shows: |context, on| is(context, on, |server| !server.disk.lies),
         does: Does::Actions(|world, on| disk(world, on, |lies, _| *lies = true)),
         ..DISK
     },

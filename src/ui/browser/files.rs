@@ -47,7 +47,8 @@ async fn ask(object: &JsValue, name: &str) -> Option<JsValue> {
 
 /// Returns the dropped files, including those inside dropped folders. Must be called during the drop event.
 pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
-    let (none, plain) = (JsValue::UNDEFINED, data.files().as_ref().map(list).unwrap_or_default());
+    let none = JsValue::UNDEFINED;
+    let plain = data.files().as_ref().map(list).unwrap_or_default();
     let items = Array::from(&get(data, "items")).to_vec();
     let mut entries: Vec<JsValue> =
         items.iter().filter_map(|item| call(item, "webkitGetAsEntry", &none, &none)).collect();

@@ -95,7 +95,8 @@ pub fn persist() {
         static ASKED: Cell<bool> = const { Cell::new(false) };
     }
     if !ASKED.replace(true) {
-        let (storage, none) = (get(&get(&js_sys::global(), "navigator"), "storage"), JsValue::UNDEFINED);
+        let storage = get(&get(&js_sys::global(), "navigator"), "storage");
+        let none = JsValue::UNDEFINED;
         call(&storage, "persist", &none, &none);
     }
 }

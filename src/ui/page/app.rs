@@ -47,7 +47,8 @@ pub struct AppProps {
 /// Opens the example and runs the commands that the URL names, once at startup.
 #[hook]
 fn use_asked(props: &AppProps, page: &Page) {
-    let (props, page) = (props.clone(), page.clone());
+    let props = props.clone();
+    let page = page.clone();
     use_effect_with((), move |()| {
         let Some(wanted) = &props.wanted else { return };
         let tank = page.tank();

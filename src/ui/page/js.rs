@@ -91,9 +91,9 @@ fn act(tank: &Tank, action: &JsValue) -> Answer {
     Ok((event.0 as f64).into())
 }
 
-fn perform(scene: &Scene, what: &JsValue) -> Answer {
+fn perform(context: &Scene, what: &JsValue) -> Answer {
     let text = what.as_string().ok_or_else(|| error("BAD_ARGUMENT", &say!("page-do-what").to_string()))?;
-    acts::perform_named(scene, &text).map(|()| JsValue::UNDEFINED).map_err(refused)
+    acts::perform_named(context, &text).map(|()| JsValue::UNDEFINED).map_err(refused)
 }
 
 /// A command, as returned by `window.wavetank.acts()`.
@@ -108,14 +108,14 @@ struct Listed {
     why_not: Option<String>,
 }
 
-fn listed(scene: &Scene) -> Answer {
+fn listed(context: &Scene) -> Answer {
     let all = acts::all().map(|act| Listed {
         name: act.name,
         on: act.on.name(),
         key: act.key,
         command: act.command,
-        why_not: match act.on_selected(scene.tank) {
-            Ok(on) => act.why_not(scene, on),
+        why_not: match act.on_selected(context.tank) {
+            Ok(on) => act.why_not(context, on),
             Err(select) => Some(select.trim_end_matches('.').to_owned()),
         },
     });
@@ -143,7 +143,8 @@ fn load(tank: &Tank, recording: &JsValue) -> Answer {
 fn bench(seconds: &JsValue, options: &JsValue) -> Answer {
     let seconds = number(seconds, "seconds", 1.0, 100_000.0)?;
     let asked = |name: &str| Reflect::get(options, &name.into()).is_ok_and(|value| value.is_truthy());
-    let (trace, requests) = (asked("trace"), asked("requests"));
+    let trace = asked("trace");
+    let requests = asked("requests");
     let workload_every_us = if requests { 100_000 } else { 0 };
     let setup = Setup { options: Options { workload_every_us, ..Options::raftscope() }, ..Setup::new(5, 1) };
     let until_us = (seconds * 1e6) as u64;

@@ -27,7 +27,7 @@ const FOCUSED: [(&str, &str); 3] = [("← →", "row"), ("←  →", "moves"), (
 
 /// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
 /// shortcut.
-fn is_taken(event: &KeyboardEvent, finds: bool, has_tabbed: bool) -> bool {
+fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> bool {
     let typing = dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]");
     // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
     let pressed = match event.key().as_str() {
@@ -35,19 +35,19 @@ fn is_taken(event: &KeyboardEvent, finds: bool, has_tabbed: bool) -> bool {
         " " if has_tabbed => "button, a, summary, [role=tab]",
         _ => ":not(*)",
     };
-    is_covered() || !finds && (typing.is_some() || dom::closest(event, pressed).is_some())
+    is_covered() || !opens_palette && (typing.is_some() || dom::closest(event, pressed).is_some())
 }
 
 /// Returns a key's name, as spelled in the list of shortcuts.
-fn name_of(event: &KeyboardEvent, turns: bool) -> String {
+fn name_of(event: &KeyboardEvent, is_presenting: bool) -> String {
     let key = event.key();
     match key.as_str() {
         " " => "Space".to_owned(),
         "Escape" => "Esc".to_owned(),
         "z" | "k" if event.ctrl_key() || event.meta_key() => format!("Ctrl {}", key.to_ascii_uppercase()),
         // In a presentation nothing scrolls, so the arrows change the step.
-        "ArrowLeft" if turns => "PageUp".to_owned(),
-        "ArrowRight" if turns => "PageDown".to_owned(),
+        "ArrowLeft" if is_presenting => "PageUp".to_owned(),
+        "ArrowRight" if is_presenting => "PageDown".to_owned(),
         _ if key.chars().count() == 1 => key.to_ascii_uppercase(),
         _ => key,
     }
@@ -70,13 +70,13 @@ fn go_on_outside(page: &Page, name: &str) -> bool {
         None => return false,
     };
 
-    let way = match name {
+    let message = match name {
         "PageDown" if is_last => "wavetank-next",
         "PageUp" if is_first => "wavetank-previous",
         _ => return false,
     };
     let outside = web_sys::window().and_then(|window| window.parent().ok()?);
-    outside.is_some_and(|outside| outside.post_message(&way.into(), "*").is_ok())
+    outside.is_some_and(|outside| outside.post_message(&message.into(), "*").is_ok())
 }
 
 /// Types a key into the write field, if there is one.
@@ -91,15 +91,15 @@ fn type_into_field(key: &str) -> Option<()> {
 fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     let name = name_of(event, page.layout != Layout::Workbench);
     let tank = &page.tank();
-    let finds = name == "Ctrl K";
-    let chord = finds || name == "Ctrl Z" && !event.shift_key();
+    let opens_palette = name == "Ctrl K";
+    let chord = opens_palette || name == "Ctrl Z" && !event.shift_key();
     let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
 
     if matches!(page.screen, Screen::Write(_))
-        || matches!(page.screen, Screen::Measure(_)) && !finds
+        || matches!(page.screen, Screen::Measure(_)) && !opens_palette
         || modified && !chord
         || event.is_composing()
-        || is_taken(event, finds, has_tabbed)
+        || is_taken(event, opens_palette, has_tabbed)
     {
         return false;
     }
@@ -107,7 +107,7 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
     if !chord && !page.tools && type_into_field(&event.key()).is_some() {
         return true;
     }
-    if !finds && !page.takes_shortcut(&name) {
+    if !opens_palette && !page.takes_shortcut(&name) {
         return false;
     }
     // Chords and Escape are not typed by accident, so they work even with shortcuts off.
@@ -124,19 +124,19 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
         return true;
     }
 
-    let scene = Scene { tank, page };
+    let context = Scene { tank, page };
     if let Some(number) = name.parse().ok().and_then(ServerId::new) {
-        return choose(&scene, number);
+        return choose(&context, number);
     }
 
     let same: Vec<&acts::Do> = acts::all().filter(|act| act.key == name).collect();
     // Commands can share a key, as crash and restart do. Use the first that is visible for the selection.
     let fits = same.iter().find_map(|act| {
         let on = act.on_selected(tank).ok()?;
-        act.look(&scene, on).map(|_| (act, on))
+        act.look(&context, on).map(|_| (act, on))
     });
     match (fits, same.first().map(|act| act.on_selected(tank))) {
-        (Some((act, on)), _) => act.perform(&scene, on),
+        (Some((act, on)), _) => act.perform(&context, on),
         (None, Some(Err(select))) => tank.notify(Tone::Note, select),
         (None, _) => return false,
     }
@@ -144,24 +144,24 @@ fn handle(event: &KeyboardEvent, page: &Page, has_tabbed: bool) -> bool {
 }
 
 /// Selects a server, or moves it across the partition being built. Returns whether the server exists.
-fn choose(scene: &Scene, id: ServerId) -> bool {
-    if scene.tank.with(|run| run.world().server(id).is_none()) {
+fn choose(context: &Scene, id: ServerId) -> bool {
+    if context.tank.with(|run| run.world().server(id).is_none()) {
         return false;
     }
-    if scene.page.partition.is_some() {
-        scene.page.dispatch(Change::Toggle(id));
+    if context.page.partition.is_some() {
+        context.page.dispatch(Change::Toggle(id));
     } else {
-        scene.tank.select(Some(Selected::Server(id)));
+        context.tank.select(Some(Selected::Server(id)));
     }
     true
 }
 
 /// Lists each shortcut once, with its description.
-fn listed(scene: &Scene) -> Vec<(&'static str, String)> {
+fn listed(context: &Scene) -> Vec<(&'static str, String)> {
     let mut rows: Vec<(&'static str, String)> = Vec::new();
     for act in acts::all().filter(|act| !act.key.is_empty()) {
         if rows.iter().all(|(key, _)| *key != act.key) {
-            rows.push((act.key, act.in_the_list_of_keys(scene)));
+            rows.push((act.key, act.in_the_list_of_keys(context)));
         }
     }
     rows.extend(FOCUSED.map(|(key, does)| (key, say!("page-keys-tape", does).into())));
@@ -192,7 +192,8 @@ pub fn use_keys(page: &Page) {
 /// The help dialog, with the list of shortcuts.
 #[component]
 pub fn KeysDialog() -> Html {
-    let (tank, page) = (use_tank(), use_page());
+    let tank = use_tank();
+    let page = use_page();
     let toggle = clone!([page], move |_: Event| page.dispatch(Change::Shortcuts(!page.shortcuts)));
     let rows = listed(&Scene { tank: &tank, page: &page });
     let body = html! {

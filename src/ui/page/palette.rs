@@ -67,7 +67,8 @@ pub fn Palette() -> Html {
 /// The search input and its results, following the ARIA combobox pattern.
 #[component]
 fn Finder() -> Html {
-    let (tank, page) = (use_tank(), use_page());
+    let tank = use_tank();
+    let page = use_page();
     // Pause, or the situation in question may be over before the user has typed it.
     use_still(&tank);
     let typed = use_state(String::new);
@@ -99,7 +100,9 @@ fn Finder() -> Html {
         follow(&tank, &page, find.goal.clone());
     }));
     let onkeydown = {
-        let (chosen, go, count) = (chosen.clone(), Rc::clone(&go), found.len());
+        let chosen = chosen.clone();
+        let go = Rc::clone(&go);
+        let count = found.len();
         move |event: KeyboardEvent| {
             match event.key().as_str() {
                 "ArrowDown" if count > 0 => chosen.set((*chosen + 1) % count),

@@ -28,12 +28,12 @@ pub fn exit(layout: Layout) -> Html {
 #[component]
 pub fn Show() -> Html {
     let page = use_page();
-    let told = use_view(|tank| tank.playback());
+    let walkthrough = use_view(|tank| tank.playback());
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
-                <Picture detailed={told.is_some()} />
-                if let Some(view) = &*told {
+                <Picture detailed={walkthrough.is_some()} />
+                if let Some(view) = &*walkthrough {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>
                         <p class="caption-text" role="status">{ view.done.checked_sub(1).and_then(|last| view.marks.get(last)).map(|mark| mark.text.clone()) }</p>

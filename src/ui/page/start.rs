@@ -12,7 +12,7 @@ use crate::ui::picture::cluster;
 use crate::ui::pieces::page::Page;
 use crate::ui::pieces::page_state::Layout;
 use crate::ui::runs::kept::Kept;
-use crate::ui::runs::{address, begin as runs, failure, kept};
+use crate::ui::runs::{address, begin, failure, kept};
 use crate::ui::setup::screen::Screen;
 use crate::ui::setup::url::Wanted;
 use crate::ui::tank::{Tank, Tone};
@@ -48,21 +48,21 @@ async fn open(session: Option<String>) {
 /// Resumes the tab's saved run, or else creates the one in the URL. The URL's parameters are returned only
 /// for a new run.
 async fn begin(session: Option<String>) -> Option<(Tank, Option<Wanted>)> {
-    let mut trouble = None;
+    let mut resume_error = None;
     let mut pending = None;
     if let Some(id) = session {
         match select(Box::pin(kept::resume(id)), TimeoutFuture::new(STORAGE_WAIT_MS)).await {
             Either::Left((Ok(resumed), _)) => return Some((kept::go_on(resumed)?, None)),
-            Either::Left((Err(why), _)) => trouble = Some(why),
+            Either::Left((Err(why), _)) => resume_error = Some(why),
             Either::Right(((), resuming)) => pending = Some(resuming),
         }
     }
 
-    let wanted = runs::wanted();
+    let wanted = begin::wanted();
     TimeoutFuture::new(0).await;
     let tank = new_run(&wanted)?;
 
-    if let Some(why) = trouble {
+    if let Some(why) = resume_error {
         tank.notify(Tone::Trouble, why);
     }
     if let Some(resuming) = pending {
@@ -87,8 +87,8 @@ fn new_run(wanted: &Wanted) -> Option<Tank> {
     if wanted.start != Start::Empty {
         tank.pause();
     }
-    for trouble in &wanted.troubles {
-        tank.notify(Tone::Trouble, String::from(trouble.clone()));
+    for error in &wanted.troubles {
+        tank.notify(Tone::Trouble, String::from(error.clone()));
     }
 
     address::open(&tank);
@@ -122,8 +122,9 @@ async fn mount(tank: Tank, wanted: Option<Wanted>) {
     let _ = js::install(&page);
 
     let Some(root) = dom::query("#app") else { return };
-    let picture = root.query_selector(".picture").ok().flatten();
-    picture.iter().for_each(|picture| cluster::measure(&page, picture));
+    if let Ok(Some(picture)) = root.query_selector(".picture") {
+        cluster::measure(&page, &picture);
+    }
     root.set_inner_html("");
     yew::Renderer::<App>::with_root_and_props(root, AppProps { page, wanted }).render();
 }

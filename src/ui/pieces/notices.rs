@@ -27,7 +27,8 @@ pub fn Notices() -> Html {
     html! {
         <div class="notices" role="log" aria-label={say!("page-notices").to_string()} aria-live="polite">
             { for notice.iter().map(|notice| {
-                let (tank, id) = (tank.clone(), notice.id);
+                let tank = tank.clone();
+                let id = notice.id;
                 let tone = match notice.tone {
                     Tone::Note => None,
                     Tone::Sender => Some("from-sender"),

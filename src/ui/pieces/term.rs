@@ -43,7 +43,8 @@ pub fn explained(text: impl Display, in_list: bool) -> Html {
 /// Splits a text into plain parts and glossary terms.
 fn parts<'a>(text: &'a str, names: &[(&'static str, String)]) -> Vec<(Option<&'static str>, &'a str)> {
     let mut parts: Vec<(Option<&'static str>, &str)> = Vec::new();
-    let (mut begin, mut at) = (0, 0);
+    let mut begin = 0;
+    let mut at = 0;
     while let Some(letter) = text[at..].chars().next() {
         let new = names.iter().filter(|(term, _)| parts.iter().all(|(known, _)| *known != Some(*term)));
         let found = new.flat_map(|(term, names)| names.split(" / ").map(move |name| (*term, name)));

@@ -36,19 +36,20 @@ pub fn open(tank: &Tank) {
 /// Opens the run in a link, and returns whether that worked. An invalid link shows an error, and leaves the
 /// URL and the current run unchanged.
 pub fn open_link(tank: &Tank, text: &str) -> bool {
-    let note = text.split_once(NOTE).map(|(_, note)| clip(url::decode(note).trim(), NOTE_MAX));
     let opened = Document::from_text(text)
         .map_err(|why| why.to_string())
         .and_then(|document| tank.open_document(&document).map_err(|why| why.to_string()));
-    let (tone, text) = match &opened {
-        Ok(()) => (Tone::Note, say!("run-from-link")),
-        Err(why) => (Tone::Trouble, say!("run-link-not-opened", why = why.as_str())),
-    };
-    tank.notify(tone, text);
-    if let Some(note) = note.filter(|_| opened.is_ok()) {
+    if let Err(why) = opened {
+        tank.notify(Tone::Trouble, say!("run-link-not-opened", why));
+        return false;
+    }
+
+    tank.notify(Tone::Note, say!("run-from-link"));
+    if let Some((_, encoded)) = text.split_once(NOTE) {
+        let note = clip(url::decode(encoded).trim(), NOTE_MAX);
         tank.notify(Tone::Sender, say!("run-link-note", note));
     }
-    opened.is_ok()
+    true
 }
 
 /// Returns the page's URL with `link` as its fragment, and no query.
@@ -60,18 +61,20 @@ pub fn of_link(link: &str) -> String {
 /// Appends a note for the recipient to a run's URL, unless the note is empty.
 #[must_use]
 pub fn with_note(address: &str, note: &str) -> String {
-    match note.trim() {
-        "" => address.to_owned(),
-        note => {
-            let mut link = format!("{address}{NOTE}{}", url::encode(note));
-            // Chat programs may treat punctuation at the end of a link as part of the sentence around it.
-            if let Some(last) = link.pop() {
-                let bare = last.is_ascii_alphanumeric();
-                link += &if bare { last.to_string() } else { format!("%{:02X}", u32::from(last)) };
-            }
-            link
-        }
+    let note = note.trim();
+    if note.is_empty() {
+        return address.to_owned();
     }
+
+    let mut link = format!("{address}{NOTE}{}", url::encode(note));
+    // Escape final punctuation, which chat programs may treat as part of the sentence around the link.
+    if let Some(last) = link.chars().next_back()
+        && !last.is_ascii_alphanumeric()
+    {
+        link.pop();
+        link += &format!("%{:02X}", u32::from(last));
+    }
+    link
 }
 
 /// Returns the page's URL with its query and fragment replaced by `query`.
@@ -111,9 +114,10 @@ pub fn go_to(query: &str, hash: &str, is_new_entry: bool) {
 
     if let Ok(history) = window().history() {
         // An address that can't be changed (in a sandboxed frame, for instance) stays as it is.
-        let _ = match is_new_entry && !embed {
-            true => history.push_state_with_url(&JsValue::NULL, "", Some(&address)),
-            false => history.replace_state_with_url(&JsValue::NULL, "", Some(&address)),
+        let _ = if is_new_entry && !embed {
+            history.push_state_with_url(&JsValue::NULL, "", Some(&address))
+        } else {
+            history.replace_state_with_url(&JsValue::NULL, "", Some(&address))
         };
     }
 }

@@ -36,7 +36,8 @@ fn choose_clean_seed(setup: &mut Setup) {
 fn has_one_candidate(setup: &Setup) -> bool {
     let world = World::new(setup);
     let timers = world.servers().iter().filter_map(|server| server.timer(Timer::Election));
-    let (mut first_us, mut second_us) = (u64::MAX, u64::MAX);
+    let mut first_us = u64::MAX;
+    let mut second_us = u64::MAX;
     for timer in timers {
         second_us = second_us.min(first_us.max(timer.fires_us));
         first_us = first_us.min(timer.fires_us);

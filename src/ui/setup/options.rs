@@ -202,7 +202,8 @@ mod tests {
 
     #[test]
     fn every_option_survives_the_address_whatever_its_value() {
-        let (mut other, mut copy) = (Options::default(), Options::default());
+        let mut other = Options::default();
+        let mut copy = Options::default();
         for row in rows() {
             match row.field {
                 Field::Flag(of) => *of(&mut other) = true,
@@ -230,7 +231,8 @@ mod tests {
     #[test]
     fn each_option_has_a_label_and_says_what_it_does_in_a_sentence() {
         for row in rows() {
-            let (label, sentence) = (row.label().to_string(), row.about().to_string());
+            let label = row.label().to_string();
+            let sentence = row.about().to_string();
             assert!(!label.is_empty() && label != "?", "{}", row.name);
             assert!(sentence.ends_with('.'), "{}", row.name);
             assert!(sentence.len() > 20, "{}", row.name);

@@ -314,7 +314,8 @@ impl Tank {
             }
             Earlier::Document(_, document) => {
                 let Recording { setup, actions, end, .. } = &document.branch()?.recording;
-                let (seed, time) = (setup.seed.to_string(), Arg::Time(end.at_us));
+                let seed = setup.seed.to_string();
+                let time = Arg::Time(end.at_us);
                 Some((false, say!("run-earlier", seed, actions = actions.len(), time).into()))
             }
         }

@@ -77,7 +77,11 @@ impl Animation {
             return;
         }
 
-        for (done, stamped) in (1..).zip(actions).filter(|_| actions.len() <= ACTIONS_MAX) {
+        if actions.len() > ACTIONS_MAX {
+            return;
+        }
+
+        for (done, stamped) in (1..).zip(actions) {
             match stamped.action {
                 Action::Deliver { message } => self.push(&run, Movement::Arrive(message)),
                 Action::Drop { message } if run.world().is_manual() => {
@@ -115,10 +119,10 @@ impl Animation {
 
 impl Tank {
     /// Calls `read` with the run as the picture shows it, which lags behind during an animation.
-    pub fn with_shown<T>(&self, look: impl FnOnce(&Run) -> T) -> T {
+    pub fn with_shown<T>(&self, read: impl FnOnce(&Run) -> T) -> T {
         let animation = self.0.animation.borrow();
         let timeline = self.0.timeline.borrow();
-        look(animation.phases.front().map_or_else(|| timeline.run(), |phase| &phase.run))
+        read(animation.phases.front().map_or_else(|| timeline.run(), |phase| &phase.run))
     }
 
     /// Returns the current movement and its eased progress, from 0 to 1.

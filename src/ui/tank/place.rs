@@ -65,6 +65,7 @@ impl Place {
 
 /// Describes the two majorities that a joint configuration needs. `None` if it is not joint.
 pub fn joint_sentence(configuration: &Configuration) -> Option<String> {
-    let (old, new) = (configuration.outgoing, configuration.voters);
+    let old = configuration.outgoing;
+    let new = configuration.voters;
     configuration.is_joint().then(|| say!("stage-joint", old, new).into())
 }

@@ -59,7 +59,8 @@ impl Telling {
 
     /// How many steps are done at the moment that is shown.
     fn done(&self, timeline: &Timeline) -> usize {
-        let (current, events) = (timeline.branch(), timeline.run().world().events());
+        let current = timeline.branch();
+        let events = timeline.run().world().events();
         let shared = current.origin().map_or(0, |(_, fork)| fork).min(events);
         let is_done = |(branch, caption): (BranchId, &Caption)| {
             caption.until <= if branch == current.id() { events } else { shared }
@@ -134,35 +135,36 @@ impl Tank {
     /// Returns the walkthrough of the open branch, if there is one.
     #[must_use]
     pub fn playback(&self) -> Option<PlaybackView> {
-        let telling = self.0.telling.borrow();
-        let telling = telling.as_ref()?;
+        let walkthrough = self.0.telling.borrow();
+        let walkthrough = walkthrough.as_ref()?;
         self.look(|timeline| {
-            let (branch, events) = (timeline.branch(), timeline.run().world().events());
-            let marks = match telling.branches.len() {
+            let branch = timeline.branch();
+            let events = timeline.run().world().events();
+            let marks = match walkthrough.branches.len() {
                 1 => Arc::clone(branch.captions()),
-                _ => Arc::new(telling.steps(timeline).map(|(_, step)| step.clone()).collect()),
+                _ => Arc::new(walkthrough.steps(timeline).map(|(_, step)| step.clone()).collect()),
             };
-            telling.branches.contains(&branch.id()).then(|| PlaybackView {
-                title: Rc::clone(&telling.title),
+            walkthrough.branches.contains(&branch.id()).then(|| PlaybackView {
+                title: Rc::clone(&walkthrough.title),
                 marks,
-                done: telling.done(timeline),
+                done: walkthrough.done(timeline),
                 // If the last step ends with the recording, its caption stays instead of the end message.
                 over: timeline.is_at_end() && branch.captions().last().is_none_or(|mark| mark.until < events),
-                example: telling.example.clone(),
+                example: walkthrough.example.clone(),
             })
         })
     }
 
     /// Sets a minimum speed, which lasts until the walkthrough ends.
     pub fn set_playback_speed_min(&self, speed: f64) {
-        if let Some(telling) = &mut *self.0.telling.borrow_mut() {
-            telling.speed_min = speed.min(SPEED_MAX);
+        if let Some(walkthrough) = &mut *self.0.telling.borrow_mut() {
+            walkthrough.speed_min = speed.min(SPEED_MAX);
         }
         self.changed();
     }
 
     pub(super) fn playback_speed_min(&self) -> f64 {
-        self.0.telling.borrow().as_ref().map_or(0.0, |telling| telling.speed_min)
+        self.0.telling.borrow().as_ref().map_or(0.0, |walkthrough| walkthrough.speed_min)
     }
 
     /// Whether a walkthrough has reached the end of its branch.
@@ -199,7 +201,7 @@ impl Tank {
 
     /// Starts a walkthrough of the open branch, if that has captions.
     pub(super) fn tell_if_told(&self) {
-        let telling = self.look(|timeline| {
+        let walkthrough = self.look(|timeline| {
             let first = timeline.branch();
             let goes_on = |branch: &&Branch| {
                 !branch.captions().is_empty()
@@ -208,7 +210,7 @@ impl Tank {
             let branches = std::iter::once(first).chain(timeline.branches().filter(goes_on)).map(Branch::id);
             (!first.captions().is_empty()).then(|| Telling::of(branches.collect(), first.name().into(), 0))
         });
-        self.0.telling.replace(telling);
+        self.0.telling.replace(walkthrough);
     }
 
     /// Opens a recording as a walkthrough, with one step for each action after the first `events` events.
@@ -224,7 +226,9 @@ impl Tank {
         while run.world().events() < events && script.step(&mut run, &mut |_, _| {}) {}
 
         while marks.len() < MARKS_MAX {
-            let (before, known, mut acted) = (run.world().events(), run.violations().len(), None);
+            let before = run.world().events();
+            let known = run.violations().len();
+            let mut acted = None;
             if !script.step(&mut run, &mut |_, action| acted = Some(action.clone())) {
                 break;
             }
@@ -254,8 +258,8 @@ impl Tank {
 
     /// Marks the walkthrough as a built-in example, and shows the given step.
     pub fn name_example(&self, name: &str, steps: usize) {
-        if let Some(telling) = &mut *self.0.telling.borrow_mut() {
-            telling.example = Some(name.into());
+        if let Some(walkthrough) = &mut *self.0.telling.borrow_mut() {
+            walkthrough.example = Some(name.into());
         }
         self.show_step(steps);
     }
@@ -289,11 +293,11 @@ impl Tank {
         let Some((branch, until)) = step else { return false };
 
         if self.look(|timeline| timeline.branch().id()) != branch {
-            let telling = self.0.telling.take();
+            let walkthrough = self.0.telling.take();
             self.0.timeline.borrow_mut().switch(branch);
             self.show();
             self.note_branches();
-            self.0.telling.replace(telling);
+            self.0.telling.replace(walkthrough);
         }
 
         self.go_to_event(until);
@@ -313,7 +317,7 @@ impl Tank {
 
     /// Plays the walkthrough again from its start.
     pub fn replay_playback(&self) {
-        let Some(from) = self.0.telling.borrow().as_ref().map(|telling| telling.from) else { return };
+        let Some(from) = self.0.telling.borrow().as_ref().map(|walkthrough| walkthrough.from) else { return };
         self.go_to_event(from);
         self.play();
     }
@@ -323,7 +327,7 @@ impl Tank {
         let Some(view) = self.playback() else { return };
         self.pause();
         if !self.go_to_step(view.done.saturating_sub(1)) {
-            let from = self.0.telling.borrow().as_ref().map_or(0, |telling| telling.from);
+            let from = self.0.telling.borrow().as_ref().map_or(0, |walkthrough| walkthrough.from);
             self.go_to_event(from);
         }
     }
@@ -349,10 +353,10 @@ impl Tank {
         }
 
         let mut guard = self.0.telling.borrow_mut();
-        let Some(telling) = &mut *guard else { return false };
-        telling.shown_ms += passed_ms;
-        if telling.shown_ms >= STEP_MS && !self.is_animating() {
-            telling.shown_ms = 0.0;
+        let Some(walkthrough) = &mut *guard else { return false };
+        walkthrough.shown_ms += passed_ms;
+        if walkthrough.shown_ms >= STEP_MS && !self.is_animating() {
+            walkthrough.shown_ms = 0.0;
             drop(guard);
             self.next_mark();
             self.set_playing(!self.is_told());

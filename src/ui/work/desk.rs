@@ -30,11 +30,11 @@ struct JobStore {
 }
 
 impl JobStore {
-    fn receive(&mut self, news: News, since_ms: f64) {
+    fn receive(&mut self, update: News, since_ms: f64) {
         let Some(task) = &mut self.task else { return };
         task.since_ms = since_ms;
 
-        match news {
+        match update {
             News::Progress(progress) => task.progress = progress,
             News::Shrinking(shrunk) => task.shrunk = Some(shrunk),
             News::Hunting(hunted) => task.hunted = hunted,
@@ -64,8 +64,11 @@ pub fn start(tank: &Tank, job: Job) {
 
     let began_ms = now_ms();
     let receiver = Rc::clone(&store);
-    let report = move |news| receiver.update(|store| store.receive(news, now_ms() - began_ms));
-    let worker = WorkerHandle::start(&job, &[], Box::new(report));
+    let worker = WorkerHandle::start(
+        &job,
+        &[],
+        Box::new(move |update| receiver.update(|store| store.receive(update, now_ms() - began_ms))),
+    );
     store.update(|store| store.worker = worker);
 }
 

@@ -21,33 +21,34 @@ pub struct Storms {
     pub seconds: u64,
 }
 
-pub(super) fn go(storms: &Storms, tell: &dyn Fn(News)) -> Result<News, String> {
-    let run = Run::replay(&storms.from).map_err(|why| why.to_string())?;
+pub(super) fn go(request: &Storms, report: &dyn Fn(News)) -> Result<News, String> {
+    let run = Run::replay(&request.from).map_err(|why| why.to_string())?;
     run.world().check_own_code()?;
     if let Some(violation) = run.violations().first() {
         return Err(say!("run-hunt-violated", property = violation.property.name()).into());
     }
 
     let from = run.world().events();
-    let storm = Hunt {
-        plan: storms.plan,
-        until_us: storms.seconds * 1_000_000,
+    let config = Hunt {
+        plan: request.plan,
+        until_us: request.seconds * 1_000_000,
         from: Some(Arc::new(run)),
         ..Hunt::new(0..0)
     };
 
-    let mut sums = Hunted::default();
+    let mut totals = Hunted::default();
     // Run one seed at a time, to report progress after each and stop at the first violation.
     for seed in 0..storms.runs {
-        let came = hunt(&Hunt { seeds: seed..seed + 1, ..storm.clone() }, 1, |_| {}, |_| true);
-        sums = Hunted { runs: sums.runs + 1, seconds: sums.seconds + came.simulated_us / 1_000_000 };
-        if let Some(Hit { violation: Some(violation), recording, .. }) = came.first {
-            let (property, until) = (violation.property, violation.event.0 + 1);
+        let outcome = hunt(&Hunt { seeds: seed..seed + 1, ..storm.clone() }, 1, |_| {}, |_| true);
+        totals = Hunted { runs: totals.runs + 1, seconds: totals.seconds + outcome.simulated_us / 1_000_000 };
+        if let Some(Hit { violation: Some(violation), recording, .. }) = outcome.first {
+            let property = violation.property;
+            let until = violation.event.0 + 1;
             let sentence = violation.sentence.to_string();
             let caught = Caught { property, sentence, recording, from, until };
-            return Ok(News::Hunted(sums, Some(Box::new(caught))));
+            return Ok(News::Hunted(totals, Some(Box::new(caught))));
         }
-        tell(News::Hunting(sums));
+        report(News::Hunting(totals));
     }
-    Ok(News::Hunted(sums, None))
+    Ok(News::Hunted(totals, None))
 }

@@ -18,6 +18,11 @@ use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 
+/// The step limit of a search that the user has not configured.
+const DEFAULT_STEPS: u32 = 60;
+/// The memory limit of a search that the user has not configured.
+const DEFAULT_MEMORY_MB: u32 = 500;
+
 /// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -99,8 +104,8 @@ impl Wanted {
             entries: bounds.log_max,
             restarts: bounds.restarts_max,
             held: bounds.messages_max,
-            steps: 60,
-            memory_mb: 500,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
             state: None,
         }
     }
@@ -124,35 +129,37 @@ impl Wanted {
             entries,
             restarts: 2,
             held: 1,
-            steps: 60,
-            memory_mb: 500,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
             state: Some(text.to_owned()),
         })
     }
 }
 
 /// Runs a job in the worker. `report` gets each progress update, and then the result.
-pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
+pub fn run(job: Job, files: &[File], report: &dyn Fn(News)) {
     let result = match job {
-        Job::Search(wanted) => search(&wanted, tell),
-        Job::Shrink(recording, property) => shrink(&recording, property, tell),
-        Job::Hunt(storms) => hunting::go(&storms, tell),
-        Job::Export(order) => write::write(&order, tell),
-        Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
-        Job::Open(goal) => open(files, goal.as_deref(), tell),
+        Job::Search(request) => search(&request, report),
+        Job::Shrink(recording, property) => shrink(&recording, property, report),
+        Job::Hunt(request) => hunting::go(&request, report),
+        Job::Export(order) => write::write(&order, report),
+        Job::Judge(text, initial) => judge(&text, initial.as_deref(), report),
+        Job::Open(goal) => open(files, goal.as_deref(), report),
         Job::Sheet(state) => teaching::sheet(&state),
         Job::Servers => teaching::servers(files),
-        Job::Grade(name, lesson, address) => teaching::grade(&name, &lesson, address.as_deref(), files, tell),
+        Job::Grade(name, lesson, address) => {
+            teaching::grade(&name, &lesson, address.as_deref(), files, report)
+        }
         Job::Lesson(text) => Ok(teaching::check(&text)),
         Job::Measure(text, setting, first) => measuring::run_trials(&text, setting, first),
     };
-    tell(result.unwrap_or_else(News::Failed));
+    report(result.unwrap_or_else(News::Failed));
 }
 
 /// Returns the run from which a search starts, brought to rest because the search makes every step itself.
-fn begin(wanted: &Wanted) -> Result<Run, String> {
-    let Some(recording) = &wanted.from else {
-        return explore::fresh(wanted.servers, wanted.rules_off).map_err(|error| error.to_string());
+fn begin(request: &Wanted) -> Result<Run, String> {
+    let Some(recording) = &request.from else {
+        return explore::fresh(request.servers, request.rules_off).map_err(|error| error.to_string());
     };
     let run = Run::replay(recording).map_err(|error| error.to_string())?;
     explore::at_rest(&run).map_err(sentence)
@@ -163,28 +170,28 @@ fn not_a_goal(why: impl Into<Arg>) -> String {
 }
 
 /// Runs a search job. For a typed state, first tries to refute it or to construct a run without searching.
-fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
-    let Some(text) = &wanted.state else { return search_for(wanted, &[], None, tell) };
+fn search(request: &Wanted, report: &dyn Fn(News)) -> Result<News, String> {
+    let Some(text) = &request.state else { return search_for(request, &[], None, report) };
 
     let pattern = Pattern::parse(text)?;
     let explore::Answer { state, steps, objections, choices, .. } = explore::answer(&pattern);
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
 
-    let news = match objections.first() {
+    let update = match objections.first() {
         Some(why) => News::NotFound(format!(
             "{} {}",
             say!("panel-state-reasons"),
             pattern.with_labels(&why.to_string())
         )),
         None => search_for(
-            &Wanted { from: wanted.from.clone(), ..Wanted::exactly(&state, text)? },
+            &Wanted { from: request.from.clone(), ..Wanted::exactly(&state, text)? },
             &state,
             steps,
-            tell,
+            report,
         )?,
     };
 
-    Ok(match news {
+    Ok(match update {
         News::Found(found) => News::Found(Box::new(Found { choices, ..*found })),
         News::NotFound(why) => News::NotFound([vec![why], choices].concat().join(" ")),
         other => other,
@@ -193,71 +200,82 @@ fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
 
 /// Searches for the goal unless its steps are `known`, and replays the steps into a captioned recording.
 fn search_for(
-    wanted: &Wanted,
+    request: &Wanted,
     state: &[Shorthand],
     known: Option<Vec<Gesture>>,
-    tell: &dyn Fn(News),
+    report: &dyn Fn(News),
 ) -> Result<News, String> {
-    let goal = wanted.goal.parse::<Goal>().map_err(|why| not_a_goal(why.to_string()))?;
+    let goal = request.goal.parse::<Goal>().map_err(|why| not_a_goal(why.to_string()))?;
     goal.fits_search().map_err(not_a_goal)?;
-    let run = begin(wanted)?;
-    let grain = if wanted.messages { Grain::Message } else { Grain::Gesture };
-    let from = Model::of(run.world(), run.checker());
-    let highest = from.servers.iter().map(|server| server.node.term().0).max().unwrap_or(0);
-    let longest = from.servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
-    let bounds = Bounds {
-        term_max: highest + wanted.terms,
-        log_max: longest + wanted.entries,
-        restarts_max: wanted.restarts,
-        messages_max: wanted.held,
-        ..Bounds::of(grain)
-    };
-    let search = Search {
-        from,
-        rules: run.world().rules(),
-        bounds,
-        steps_max: wanted.steps,
-        bytes_max: u64::from(wanted.memory_mb) << 20,
-        ..Search::new(wanted.servers, grain, goal)
-    };
+    let run = begin(request)?;
+    let granularity = if request.messages { Grain::Message } else { Grain::Gesture };
+    let search = configure_search(request, &run, granularity, goal);
 
-    let (gestures, states) = match known {
-        Some(gestures) => (gestures, None),
+    let (steps, states) = match known {
+        Some(steps) => (steps, None),
         None => {
-            let report = |at: &explore::Progress| {
-                tell(News::Progress(Progress { states: at.states, depth: at.depth }))
-            };
             let found = explore::search(&search, |progress| {
-                report(progress);
+                report(progress_update(progress));
                 true
             });
-            report(&found.progress);
-            let Some(gestures) = found.run.clone() else {
+            report(progress_update(&found.progress));
+
+            let Some(steps) = found.run.clone() else {
                 return Ok(News::NotFound(not_found(&search, &found)));
             };
-            (gestures, Some(found.progress.states))
+            (steps, Some(found.progress.states))
         }
     };
 
-    let (from, mut marks) = (run.world().events(), Vec::new());
-    let run = explore::arrive(run, state, grain, &gestures, |run, step| {
+    let from = run.world().events();
+    let mut marks = Vec::new();
+    let run = explore::arrive(run, state, granularity, &steps, |run, step| {
         marks.push(Caption { until: run.world().events(), text: format!("{step}{}", say!("full-stop")) });
     })
     .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
     Ok(News::Found(Box::new(Found { recording: run.recording(), marks, from, states, choices: Vec::new() })))
 }
 
+/// Builds the search from a run's state. The request's limits on terms and entries are relative to that state.
+fn configure_search(request: &Wanted, run: &Run, granularity: Grain, goal: Goal) -> Search {
+    let from = Model::of(run.world(), run.checker());
+    let highest_term = from.servers.iter().map(|server| server.node.term().0).max().unwrap_or(0);
+    let longest_log = from.servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
+    let bounds = Bounds {
+        term_max: highest_term + request.terms,
+        log_max: longest_log + request.entries,
+        restarts_max: request.restarts,
+        messages_max: request.held,
+        ..Bounds::of(granularity)
+    };
+
+    Search {
+        from,
+        rules: run.world().rules(),
+        bounds,
+        steps_max: request.steps,
+        bytes_max: u64::from(request.memory_mb) << 20,
+        ..Search::new(request.servers, granularity, goal)
+    }
+}
+
+fn progress_update(progress: &explore::Progress) -> News {
+    News::Progress(Progress { states: progress.states, depth: progress.depth })
+}
+
 /// The maximum number of replays while shrinking.
 const REPLAYS_MAX: u32 = 20_000;
+/// While shrinking finds nothing smaller, progress is reported once in this many replays.
+const REPORT_EVERY_REPLAYS: u32 = 16;
 
-fn shrink(recording: &Recording, property: Property, tell: &dyn Fn(News)) -> Result<News, String> {
-    let mut told = usize::MAX;
+fn shrink(recording: &Recording, property: Property, report: &dyn Fn(News)) -> Result<News, String> {
+    let mut reported_actions = usize::MAX;
     let shrunk = explore::shrink(recording, &Target::Property(property), REPLAYS_MAX, |best, replays| {
         let actions = best.actions.len();
         // Report sparingly, since the page renders every update.
-        if actions != told || replays.is_multiple_of(16) {
-            told = actions;
-            tell(News::Shrinking(Shrunk { actions, replays }));
+        if actions != reported_actions || replays.is_multiple_of(REPORT_EVERY_REPLAYS) {
+            reported_actions = actions;
+            report(News::Shrinking(Shrunk { actions, replays }));
         }
         true
     });
@@ -269,7 +287,8 @@ fn shrink(recording: &Recording, property: Property, tell: &dyn Fn(News)) -> Res
 
 /// Explains why a search found no run, and which bounds to change.
 fn not_found(search: &Search, found: &explore::Found) -> String {
-    let (states, steps) = (found.progress.states, found.progress.depth);
+    let states = found.progress.states;
+    let steps = found.progress.depth;
     let bounds: Vec<Said> =
         explore::advice(search, found).into_iter().map(|(bound, _)| field_of(bound)).collect();
 
@@ -310,8 +329,8 @@ mod tests {
         Wanted { memory_mb: 0, ..Wanted::by_gestures(from, "leaders = 3".into()) }
     }
 
-    fn why_not(wanted: &Wanted) -> String {
-        match search(wanted, &drop) {
+    fn why_not(request: &Wanted) -> String {
+        match search(request, &drop) {
             Ok(News::NotFound(why)) | Err(why) => why,
             other => panic!("{other:?}"),
         }
@@ -348,7 +367,7 @@ mod tests {
         for server in crate::raft::ServerId::first(3) {
             run.act(crate::sim::Action::Crash { server }).unwrap();
         }
-        let wanted = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
+        let request = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
         let why = why_not(&Wanted { from: Some(run.recording()), ..wanted });
         assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
     }

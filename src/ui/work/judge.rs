@@ -14,25 +14,34 @@ const KEYS_EVERY: usize = 64;
 
 /// Checks a history while reporting progress, and returns the verdict with a diagram. Fails if the history
 /// cannot be parsed.
-pub fn judge(text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
-    judge_within(BYTES_MAX, text, initial, tell)
+pub fn judge(text: &str, initial: Option<&str>, report: &dyn Fn(News)) -> Result<News, String> {
+    judge_within(BYTES_MAX, text, initial, report)
 }
 
-fn judge_within(bytes: u64, text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+fn judge_within(
+    bytes: u64,
+    text: &str,
+    initial: Option<&str>,
+    report: &dyn Fn(News),
+) -> Result<News, String> {
     let account =
         read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
 
-    let mut told = Judging::default();
+    let mut reported = Judging::default();
     let judgement = search(&account.history, Bounds { bytes, ..Bounds::default() }, |at| {
-        if at.steps >= told.steps + TELL_EVERY || at.judged >= told.judged + KEYS_EVERY || told.keys == 0 {
-            told = Judging { judged: at.judged, keys: at.keys, steps: at.steps };
-            tell(News::Judging(told));
+        if at.steps >= reported.steps + TELL_EVERY
+            || at.judged >= reported.judged + KEYS_EVERY
+            || reported.keys == 0
+        {
+            reported = Judging { judged: at.judged, keys: at.keys, steps: at.steps };
+            report(News::Judging(reported));
         }
         true
     });
 
     let shown = picture(&account, &judgement);
-    let (drawing, file) = (drawing(&shown), svg(&shown));
+    let drawing = drawing(&shown);
+    let file = svg(&shown);
     let undecided = judgement.verdict == Verdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
 
@@ -53,9 +62,9 @@ mod tests {
     use std::fmt::Write;
 
     fn judged(text: &str) -> (Vec<News>, Result<News, String>) {
-        let news = RefCell::new(Vec::new());
-        let result = judge(text, None, &|told| news.borrow_mut().push(told));
-        (news.into_inner(), result)
+        let update = RefCell::new(Vec::new());
+        let result = judge(text, None, &|reported| update.borrow_mut().push(reported));
+        (update.into_inner(), result)
     }
 
     #[test]
@@ -76,7 +85,8 @@ mod tests {
     fn on_the_way_it_says_how_far_it_is() {
         let mut text = String::new();
         for at in 0..20_000 {
-            let (key, call) = (at % 500, 10 * at);
+            let key = at % 500;
+            let call = 10 * at;
             let _ = writeln!(
                 text,
                 r#"{{"client":1,"key":"{key}","op":"put","value":"{at}","ok":true,"call":{call},"ret":{}}}"#,
@@ -87,7 +97,7 @@ mod tests {
         assert!(matches!(result, Ok(News::Judged(_))), "{result:?}");
         let keys: Vec<usize> = news
             .iter()
-            .map(|news| if let News::Judging(at) = news { at.judged } else { panic!("{news:?}") })
+            .map(|news| if let News::Judging(at) = news { at.judged } else { panic!("{update:?}") })
             .collect();
         assert!(keys.len() > 3 && keys.is_sorted(), "{keys:?}");
     }

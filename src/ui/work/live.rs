@@ -54,7 +54,8 @@ async fn follow(tank: &Tank, sandbox: &Sandbox, code: &str, mut watch: Watch) ->
     let count = tank.store::<LiveRunCount>();
     let own = count.read().0;
     let is_shown = || count.read().0 == own && tank.look(Timeline::is_live);
-    let (mut answered, mut end) = (None, None::<Said>);
+    let mut answered = None;
+    let mut end = None::<Said>;
 
     while is_shown() {
         let (now, known_us) = tank.look(|timeline| (course(timeline), timeline.known_us()));

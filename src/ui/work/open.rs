@@ -12,14 +12,14 @@ use web_sys::{File, FileReaderSync};
 const PIECE: f64 = (1 << 20) as f64;
 
 /// Reads and merges all files. One unreadable file fails the whole job, so that the user cannot overlook it.
-pub fn open(files: &[File], goal: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+pub fn open(files: &[File], goal: Option<&str>, report: &dyn Fn(News)) -> Result<News, String> {
     let goal = goal.map(str::parse::<Goal>).transpose().map_err(|why| why.to_string())?;
 
     let size: f64 = files.iter().map(|file| file.size()).sum();
     let mut before = 0.0;
     let mut readings = Vec::new();
     for file in files {
-        let progress = |at: f64| tell(News::Reading { percent: (100.0 * (before + at) / size) as u32 });
+        let progress = |at: f64| report(News::Reading { percent: (100.0 * (before + at) / size) as u32 });
         let why = |why: String| String::from(say!("run-file-not-added", file = file.name(), why));
         readings.push(read(file, &progress).map_err(why)?);
         before += file.size();

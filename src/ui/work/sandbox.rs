@@ -68,11 +68,11 @@ impl Sandbox {
         &self,
         code: &str,
         job: &Job,
-        tell: F,
+        report: F,
     ) -> impl Future<Output = Result<Reply, Stop>> + use<F> {
         let progress = Closure::<dyn Fn(JsValue)>::new(move |json: JsValue| {
             if let Some(done) = json.as_string().and_then(|json| serde_json::from_str(&json).ok()) {
-                tell(done);
+                report(done);
             }
         });
 

@@ -33,15 +33,15 @@ pub fn grade(
     lesson: &str,
     address: Option<&str>,
     files: &[File],
-    tell: &dyn Fn(News),
+    report: &dyn Fn(News),
 ) -> Result<News, String> {
     let about = |file: &str, why: String| String::from(say!("grade-refused", file, why));
     let mut class = Class::new(name, lesson).map_err(|why| about(name, why))?;
     address.inspect(|address| class.set_address(address));
-    let told = Cell::new(0);
+    let reported = Cell::new(0);
     let progress = |percent: usize| {
-        if told.replace(percent) != percent {
-            tell(News::Reading { percent: percent as u32 });
+        if reported.replace(percent) != percent {
+            report(News::Reading { percent: percent as u32 });
         }
     };
     match files {
@@ -57,7 +57,8 @@ pub fn grade(
         }
     }
     let remarks = [vec![class.summary().into()], class.warnings(), class.statistics()].concat();
-    let (rows, most) = (class.table(), class.most_points());
+    let rows = class.table();
+    let most = class.most_points();
     Ok(News::Graded(Box::new(GradeSheet {
         rows,
         remarks,

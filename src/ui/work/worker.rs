@@ -30,14 +30,14 @@ pub fn serve() {
                 i18n::speak(&words);
             }
             let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
-            let tell = |news: News| {
-                let text = serde_json::to_string(&news).unwrap_or_default();
+            let report = |update: News| {
+                let text = serde_json::to_string(&update).unwrap_or_default();
                 // A failure means that the page no longer listens.
                 let _ = post.call1(&JsValue::NULL, &text.into());
             };
             match serde_json::from_str::<Job>(&job) {
-                Ok(job) => jobs::run(job, &files, &tell),
-                Err(why) => tell(News::Failed(say!("run-not-a-job", why = why.to_string()).into())),
+                Ok(job) => jobs::run(job, &files, &report),
+                Err(why) => report(News::Failed(say!("run-not-a-job", why = why.to_string()).into())),
             }
         },
     );
@@ -60,11 +60,11 @@ impl WorkerHandle {
             spawn(job, files).map_err(|_| report(News::Failed(say!("run-no-worker").into()))).ok()?;
 
         let running = worker.clone();
-        let report = Rc::new(move |news: News| {
-            if news.is_result() {
+        let report = Rc::new(move |update: News| {
+            if update.is_result() {
                 running.terminate();
             }
-            report(news);
+            report(update);
         });
 
         let report_error = Rc::clone(&report);
@@ -115,7 +115,8 @@ fn spawn(job: &Job, files: &[File]) -> Result<Worker, JsValue> {
 }
 
 fn pack(job: &Job, files: &[File]) -> Result<Object, JsValue> {
-    let (message, job) = (Object::new(), serde_json::to_string(job).map_err(|why| why.to_string())?);
+    let message = Object::new();
+    let job = serde_json::to_string(job).map_err(|why| why.to_string())?;
     Reflect::set(&message, &"job".into(), &job.into())?;
     Reflect::set(&message, &"files".into(), &files.iter().collect::<Array>())?;
     Ok(message)

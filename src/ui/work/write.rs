@@ -26,19 +26,19 @@ pub struct Order {
 
 /// Exports a run, sending chunks and progress to `report`. Fails if the recording is invalid or the file gets
 /// too long.
-pub fn write(order: &Order, tell: &dyn Fn(News)) -> Result<News, String> {
-    write_at_most(order, BYTES_MAX, tell)
+pub fn write(order: &Order, report: &dyn Fn(News)) -> Result<News, String> {
+    write_at_most(order, BYTES_MAX, report)
 }
 
-fn write_at_most(order: &Order, bytes_max: u64, tell: &dyn Fn(News)) -> Result<News, String> {
+fn write_at_most(order: &Order, bytes_max: u64, report: &dyn Fn(News)) -> Result<News, String> {
     let at_us = Cell::new(0);
-    let mut out = Pieces { tell, waiting: Vec::new(), written: 0, bytes_max };
+    let mut out = Pieces { report, waiting: Vec::new(), written: 0, bytes_max };
     if let Some(why) = order.form.objection(&order.recording) {
         return Err(why.into());
     }
 
     let done = {
-        let clock = Clock { at_us: &at_us, say: tell, events: 0 };
+        let clock = Clock { at_us: &at_us, say: report, events: 0 };
         // Ignore warnings about what the format omits: the export dialog describes that.
         let writer = order.form.writer(&mut out, &|_| ());
         export::tell(&order.recording, &mut (writer, clock)).map(drop)
@@ -48,7 +48,8 @@ fn write_at_most(order: &Order, bytes_max: u64, tell: &dyn Fn(News)) -> Result<N
         Ok(()) => Ok(News::Written),
         Err(TellError::Recording(why)) => Err(why.to_string()),
         Err(TellError::Listener(_)) => {
-            let (reached, end) = (Arg::Moment(at_us.get()), Arg::Moment(order.recording.end.at_us));
+            let reached = Arg::Moment(at_us.get());
+            let end = Arg::Moment(order.recording.end.at_us);
             Err(say!("export-too-long", megabytes = bytes_max >> 20, reached, end).into())
         }
     }
@@ -82,7 +83,7 @@ impl Listener for Clock<'_> {
 
 /// Buffers exported bytes, and sends them to the page in chunks.
 struct Pieces<'a> {
-    tell: &'a dyn Fn(News),
+    report: &'a dyn Fn(News),
     waiting: Vec<u8>,
     written: u64,
     bytes_max: u64,
@@ -98,7 +99,7 @@ impl Pieces<'_> {
         };
         let piece =
             String::from_utf8(std::mem::replace(&mut self.waiting, rest)).map_err(io::Error::other)?;
-        (self.tell)(News::Piece(piece));
+        (self.report)(News::Piece(piece));
         Ok(())
     }
 }
@@ -125,7 +126,6 @@ impl Write for Pieces<'_> {
 mod tests {
     use super::*;
     use crate::explain::Filter;
-    use crate::export::tell;
     use crate::export::trace::Trace;
     use crate::sim::Setup;
     use crate::timeline::{Run, Start};
@@ -140,8 +140,8 @@ mod tests {
     /// Exports a run, and returns the chunks and the result.
     fn written(order: &Order, bytes_max: u64) -> (Vec<String>, Result<News, String>) {
         let pieces = RefCell::new(Vec::new());
-        let result = write_at_most(order, bytes_max, &|news| {
-            if let News::Piece(piece) = news {
+        let result = write_at_most(order, bytes_max, &|update| {
+            if let News::Piece(piece) = update {
                 pieces.borrow_mut().push(piece);
             }
         });
@@ -152,7 +152,7 @@ mod tests {
     fn the_pieces_are_together_what_a_listener_writes_at_once() {
         let order = order(Form::Trace, 3_000_000);
         let mut whole = Vec::new();
-        tell(&order.recording, &mut Trace::new(&mut whole)).unwrap();
+        export::tell(&order.recording, &mut Trace::new(&mut whole)).unwrap();
         let (pieces, result) = written(&order, BYTES_MAX);
         assert_eq!(result, Ok(News::Written));
         assert!(pieces.len() > 2, "it comes in pieces");
@@ -162,8 +162,8 @@ mod tests {
     #[test]
     fn a_letter_that_is_written_in_two_parts_stays_whole() {
         let pieces = RefCell::new(Vec::new());
-        let tell = |news| pieces.borrow_mut().push(news);
-        let mut out = Pieces { tell: &tell, waiting: Vec::new(), written: 0, bytes_max: 1 << 30 };
+        let report = |update| pieces.borrow_mut().push(update);
+        let mut out = Pieces { report: &report, waiting: Vec::new(), written: 0, bytes_max: 1 << 30 };
         let filler = "x".repeat(PIECE - 1);
         for part in [filler.as_bytes(), &"é".as_bytes()[..1], &"é".as_bytes()[1..]] {
             out.write_all(part).unwrap();
@@ -193,14 +193,14 @@ mod tests {
     #[test]
     fn how_far_it_is_is_told_on_the_way() {
         let order = order(Form::Words(Filter::ALL), 60_000_000);
-        let told = RefCell::new(Vec::new());
-        write(&order, &|news| {
-            if let News::Writing { at_us } = news {
-                told.borrow_mut().push(at_us);
+        let reported = RefCell::new(Vec::new());
+        write(&order, &|update| {
+            if let News::Writing { at_us } = update {
+                reported.borrow_mut().push(at_us);
             }
         })
         .unwrap();
-        let told = told.into_inner();
-        assert!(told.len() > 1 && told.is_sorted(), "{told:?}");
+        let reported = reported.into_inner();
+        assert!(reported.len() > 1 && reported.is_sorted(), "{told:?}");
     }
 }

@@ -86,11 +86,11 @@ impl Find {
     }
 
     /// Builds the result for a command, unless the command is hidden.
-    fn acts(scene: &Scene, act: &'static Do, on: On) -> Option<Find> {
-        let look = act.look(scene, on)?;
+    fn acts(context: &Scene, act: &'static Do, on: On) -> Option<Find> {
+        let look = act.look(context, on)?;
         let hint = look.hint.map(String::from).unwrap_or_default();
         let label = match (act.label, on) {
-            (Text::None, _) => act.in_the_list_of_keys(scene),
+            (Text::None, _) => act.in_the_list_of_keys(context),
             (_, On::Server(server)) => {
                 let label = look.label?.to_string();
                 // Some labels already name the server.
@@ -122,21 +122,21 @@ impl Find {
 }
 
 /// Returns the results for a query, or suggestions for the current state if it is empty.
-pub fn finds(scene: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
-    let tank = scene.tank;
+pub fn finds(context: &Scene, corpus: &SearchCorpus, typed: &str) -> Vec<Find> {
+    let tank = context.tank;
     if typed.trim().is_empty() {
         let asked = tank.with(questions::now).into_iter().map(|question| Find::asks(tank, question.into()));
         let acts = acts::all().filter(|act| OFFERED.contains(&act.name));
-        return asked.chain(acts.filter_map(|act| Find::acts(scene, act, On::All))).collect();
+        return asked.chain(acts.filter_map(|act| Find::acts(context, act, On::All))).collect();
     }
 
     let mut all: Vec<Find> = Vec::new();
     let ids: Vec<_> = tank.with(|run| run.world().ids().collect());
     for act in acts::all().filter(|act| !LEFT_OUT.contains(&act.name)) {
         match act.on {
-            Kind::All => all.extend(Find::acts(scene, act, On::All)),
+            Kind::All => all.extend(Find::acts(context, act, On::All)),
             Kind::Server => {
-                all.extend(ids.iter().filter_map(|id| Find::acts(scene, act, On::Server(*id))));
+                all.extend(ids.iter().filter_map(|id| Find::acts(context, act, On::Server(*id))));
             }
             Kind::Message | Kind::Way => {}
         }

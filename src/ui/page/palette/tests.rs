@@ -1,3 +1,5 @@
+//! Tests the ranking of the command palette's results against lists of queries.
+
 use super::corpus::SearchCorpus;
 use super::source::{Find, Goal, finds};
 use crate::learn::lesson::parse;

@@ -45,7 +45,8 @@ pub fn parent(line: &NodeRef) -> Option<HtmlElement> {
 #[hook]
 fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
     let width = use_state_eq(|| prefs::read("rail").and_then(|text| text.parse::<i32>().ok()));
-    let (shown, line) = (line.clone(), line.clone());
+    let shown = line.clone();
+    let line = line.clone();
     use_effect_with(*width, move |width| {
         let style = parent(&shown).map(|parent| parent.style());
         if let (Some(style), Some(width)) = (&style, width) {
@@ -67,7 +68,8 @@ fn use_width(line: &NodeRef) -> (i32, Callback<i32>) {
 /// The draggable divider between the picture and the sidebar.
 #[component]
 pub fn RailDivider() -> Html {
-    let (page, line) = (use_page(), use_node_ref());
+    let page = use_page();
+    let line = use_node_ref();
     let (now, set) = use_width(&line);
 
     let shown = (page.tabs_asked, (*use_page_view(topics::open)).clone());
@@ -132,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_rail_is_wide_enough_to_be_read_or_folded_away_and_leaves_half_of_the_page() {
+    fn the_sidebar_is_wide_enough_to_be_read_or_folded_away_and_leaves_half_of_the_page() {
         let table = [(0, 0), (100, 0), (150, LEAST), (300, 300), (900, 600), (-50, 0)];
         for (pixels, width) in table {
             assert_eq!(width_for(pixels, 1200), width, "{pixels}");

@@ -57,7 +57,9 @@ pub fn ExploreScreen() -> Html {
     let page = use_page();
     let (has_details, in_walkthrough) =
         *use_page_view(|tank, page| (topics::shows_details(tank, page), tank.playback().is_some()));
-    let (tools, tab, diagram) = (page.tools, page.tab, page.diagram_open);
+    let tools = page.tools;
+    let tab = page.tab;
+    let diagram = page.diagram_open;
     let story = move |_: MouseEvent| page.dispatch(Change::Tab(SidebarTab::Events));
     html! {
         // The picture always stays visible. Explanations go beside it, or in the caption below.

@@ -117,22 +117,24 @@ pub fn List(props: &ChildrenProps) -> Html {
 #[hook]
 fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
     let page = use_page();
-    let told = use_page_view(topics::open);
-    let (raised, place, before) = (stop.clone(), place.clone(), use_mut_ref(Rc::default));
-    use_effect_with(told, move |told| {
-        let before = before.replace(Rc::clone(told));
+    let open_topics = use_page_view(topics::open);
+    let raised = stop.clone();
+    let place = place.clone();
+    let before = use_mut_ref(Rc::default);
+    use_effect_with(open_topics, move |open_topics| {
+        let before = before.replace(Rc::clone(open_topics));
         // Raise the sheet for topics that open, not for those that close.
-        if told.iter().any(|topic| !before.contains(topic)) {
+        if open_topics.iter().any(|topic| !before.contains(topic)) {
             raise(&raised);
         }
         // Scroll only on a change, since scrolling forces a layout.
-        if let Some(sheet) = parent(&place).filter(|_| before != *told) {
+        if let Some(sheet) = parent(&place).filter(|_| before != *open_topics) {
             sheet.set_scroll_top(0);
         }
     });
 
-    let (raised, before) =
-        (stop.clone(), use_mut_ref(|| if page.tab == SidebarTab::Events { page.tabs_asked } else { 0 }));
+    let raised = stop.clone();
+    let before = use_mut_ref(|| if page.tab == SidebarTab::Events { page.tabs_asked } else { 0 });
     use_effect_with(page.tabs_asked, move |asked| {
         if before.replace(*asked) != *asked {
             raise(&raised);
@@ -143,7 +145,8 @@ fn use_raised(stop: &UseStateHandle<Stop>, place: &NodeRef) {
 /// The handle that resizes the bottom sheet, by tap or drag.
 #[component]
 fn Handle() -> Html {
-    let (tank, stop) = (use_tank(), use_state_eq(|| Stop::Low));
+    let tank = use_tank();
+    let stop = use_state_eq(|| Stop::Low);
     let held = use_mut_ref(|| None::<Held>);
     let place = use_node_ref();
     use_raised(&stop, &place);
@@ -157,7 +160,8 @@ fn Handle() -> Html {
             // Without pointer capture, dragging works only while the pointer is over the handle.
             let _ = handle.set_pointer_capture(event.pointer_id());
         }
-        let (from_y, height) = (f64::from(event.client_y()), f64::from(sheet.offset_height()));
+        let from_y = f64::from(event.client_y());
+        let height = f64::from(sheet.offset_height());
         held.replace(Some(Held { from_y, height, moved: false }));
     });
 

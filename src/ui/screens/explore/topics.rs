@@ -123,8 +123,11 @@ fn show(topic: Option<&Topic>, back: &NodeRef) {
 /// Chooses the sidebar's topic, and renders the button that leads to the previous one.
 #[component]
 pub fn Back() -> Html {
-    let (tank, page, redraw) = (use_tank(), use_page(), use_force_update());
-    let (order, button) = (use_mut_ref(Vec::new), use_node_ref());
+    let tank = use_tank();
+    let page = use_page();
+    let redraw = use_force_update();
+    let order = use_mut_ref(Vec::new);
+    let button = use_node_ref();
     let open = use_page_view(ordered);
     update(&mut order.borrow_mut(), &open, dom::query(".console input:focus").is_some());
 

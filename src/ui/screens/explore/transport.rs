@@ -47,7 +47,8 @@ pub fn Transport() -> Html {
 #[component]
 pub fn Hands() -> Html {
     let page = use_page();
-    let (partition, tools) = (page.partition.is_some(), page.tools);
+    let partition = page.partition.is_some();
+    let tools = page.tools;
     let sensible = use_view(super::source::sensible);
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
@@ -96,7 +97,8 @@ struct ClockProps {
 /// Shows the virtual time.
 #[component]
 fn Clock(props: &ClockProps) -> Html {
-    let (tank, exact) = (use_tank(), props.exact);
+    let tank = use_tank();
+    let exact = props.exact;
     let place = use_element(tank.clone(), move |element: Element| {
         let since_ms = Cell::new(READ_MS);
         tank.clone().on_frame(move |moment| {
@@ -120,7 +122,8 @@ fn Speed() -> Html {
     let oninput = clone!([tank], move |event: InputEvent| {
         tank.set_speed(math::pow(10.0, event.target_unchecked_into::<HtmlInputElement>().value_as_number()));
     });
-    let (low, high) = (math::log10(SPEED_MIN), math::log10(SPEED_MAX));
+    let low = math::log10(SPEED_MIN);
+    let high = math::log10(SPEED_MAX);
     let text = speed_text(speed);
     let toggle =
         move |_: MouseEvent| if automatic { tank.set_speed(speed) } else { tank.use_automatic_speed() };
