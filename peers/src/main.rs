@@ -1,4 +1,4 @@
-//! Wavetank beside tikv's raft crate and others, in one process. See `USAGE`.
+//! Benchmarks and cross-checks Wavetank against raft-rs, stateright and porcupine. See `USAGE`.
 
 mod differential;
 mod histories;

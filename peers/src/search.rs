@@ -1,7 +1,6 @@
-//! The search at the grain of single messages beside stateright's, which looks at the Raft that its package
-//! ships as an example: three servers, breadth first to the same depth, on as many threads. Both check what
-//! they promise in every state; neither treats servers as alike. Nobody crashes: the example persists
-//! nothing, so with a crash its search ends at two leaders in a term.
+//! Benchmarks our message-level search against stateright's Raft example: three servers, breadth first, with
+//! the same depth and threads. Both check their properties in every state, and neither uses symmetry. There
+//! are no crashes, since the example persists nothing and would stop at two leaders in a term.
 
 use crate::spread::spread;
 use stateright::Checker;
@@ -15,13 +14,13 @@ mod rival {
     include!(concat!(env!("OUT_DIR"), "/stateright_raft.rs"));
 }
 
-/// Rounds; in each of them both search.
+/// The default number of rounds. Both searches run once per round.
 pub const ROUNDS: u64 = 5;
 /// How many steps runs have at most.
 const STEPS: u32 = 10;
 const SERVERS: u8 = 3;
 
-/// Distinct states per second, side by side.
+/// Prints the distinct states per second of both searches.
 pub fn run(rounds: u64) {
     let threads = wavetank::explore::threads();
     println!(
@@ -44,20 +43,20 @@ pub fn run(rounds: u64) {
     println!("\nOurs beside theirs, by round: {}.", said(&ratios, 2));
 }
 
-/// The median with the least and the greatest.
+/// Formats the median, minimum and maximum.
 fn said(numbers: &[f64], digits: usize) -> String {
     let (median, least, greatest) = spread(numbers);
     format!("{median:.digits$} ({least:.digits$} to {greatest:.digits$})")
 }
 
-/// How many states were found, and how many a second.
+/// Runs a search, and returns its states and states per second.
 fn timed(search: impl FnOnce() -> u64) -> (u64, f64) {
     let start = Instant::now();
     let states = search();
     (states, states as f64 / start.elapsed().as_secs_f64())
 }
 
-/// Their servers each have one command to bring in; our logs take as many.
+/// Runs our search. Logs hold one entry per server, since each of stateright's servers proposes one command.
 fn our_search(threads: usize) -> u64 {
     let bounds = Bounds {
         term_max: 1000,
@@ -86,7 +85,7 @@ fn their_search(threads: usize) -> u64 {
     let network = Network::new_unordered_nonduplicating([]);
     let model =
         rival::RaftModelCfg { server_count: usize::from(SERVERS), network }.into_model().max_crashes(0);
-    // They count states, we count the steps between them.
+    // stateright's depth counts states, while ours counts the steps between them.
     let depth = STEPS as usize + 1;
     let checked = model.checker().target_max_depth(depth).threads(threads).spawn_bfs().join();
     checked.assert_no_discovery("Election Safety");

@@ -1,6 +1,6 @@
-//! What is said of a handful of measurements.
+//! Summary statistics of repeated measurements.
 
-/// The median, the least and the greatest.
+/// Returns the median, the minimum and the maximum.
 pub fn spread(numbers: &[f64]) -> (f64, f64, f64) {
     let mut sorted = numbers.to_vec();
     sorted.sort_by(f64::total_cmp);

@@ -1,4 +1,4 @@
-//! In a browser the same promises fall without each rule as natively, and the same step refuses with it.
+//! Checks that the recordings of broken rules give the same violations and refusals in a browser as natively.
 
 use super::kill::{RECORDINGS, index, judge_all};
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -1,4 +1,4 @@
-//! The golden links open in a browser as well, and come to the same digests as natively.
+//! Checks that the golden links replay to the same digests in a browser as natively.
 
 use super::golden_links;
 use wasm_bindgen_test::wasm_bindgen_test;

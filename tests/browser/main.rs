@@ -1,6 +1,6 @@
 //! Tests in a real headless browser; `cargo xtask test` runs them. Natively there are none.
 //!
-//! One module a behaviour; `wasm_bindgen_test` in place of `test`.
+//! Each module tests one behaviour, with `wasm_bindgen_test` in place of `test`.
 #![cfg(target_arch = "wasm32")]
 
 mod broken_rules;
@@ -20,7 +20,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Node would run most of these as well, and prove less.
+/// Guards against running in Node, where most of these tests would pass but prove less.
 #[wasm_bindgen_test]
 fn these_tests_run_in_a_browser() {
     assert_eq!(js_sys::Reflect::has(&js_sys::global(), &"document".into()), Ok(true));

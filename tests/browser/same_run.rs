@@ -1,4 +1,4 @@
-//! A run is the same in a browser as natively: both compare with the same lists.
+//! Checks that runs are identical in a browser and natively, by comparing both with the same golden files.
 
 use super::golden_storms;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -7,7 +7,7 @@ use wavetank::explore::{Grain, Search, fresh, replay, search};
 use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
 
-/// The recordings of storms that `tests/locale/digests.rs` compares natively.
+/// The recorded fault runs that `tests/locale/digests.rs` checks natively.
 const STORMS: &str = include_str!("../golden/storms.txt");
 /// The recording that `tests/it/sim/runs.rs` makes and compares natively.
 const RUN: &str = include_str!("../golden/run.json");

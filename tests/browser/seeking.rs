@@ -1,4 +1,4 @@
-//! What `tests/it/sim/timeline.rs` shows natively holds in a browser as well.
+//! Runs the seeking test of `tests/it/sim/timeline.rs` in a browser.
 
 use super::moments::seek_everywhere;
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -1,5 +1,5 @@
-//! One bare node on the bench: inputs in, effects out, with a disk whose writes end when the test says
-//! so. Effects are told as short sentences, so that a test can be read against Figure 2.
+//! A test harness for a single Raft node, with a disk whose writes complete on request. Effects are described
+//! as short texts, so that a test can be read beside Figure 2.
 
 use super::s;
 use std::collections::VecDeque;
@@ -9,13 +9,13 @@ use wavetank::raft::{
     SnapshotOutcome, Term, Timer, Token, Unobserved, Write,
 };
 
-/// The options of a bench: nothing extra.
+/// Returns the default options, without extensions.
 pub fn options() -> Options {
     Options::default()
 }
 
-/// An entry of that term. All entries of a term are the same command, which is all that a log of terms
-/// can tell.
+/// Returns an entry of this term. All entries of a term hold the same command, so a log is defined by its
+/// terms.
 pub fn entry(term: u64) -> Entry {
     Entry { term: Term(term), payload: Payload::Command(format!("{term}").into_bytes().into()) }
 }
@@ -35,7 +35,7 @@ pub struct Bench {
 }
 
 impl Bench {
-    /// S1 of so many servers, as it comes up with this on its disk.
+    /// Starts S1 in a cluster of `servers`, with this term, vote and log on its disk.
     pub fn new(servers: u8, term: u64, vote: u8, log: &str) -> Bench {
         Bench::with(options(), servers, term, vote, log)
     }
@@ -73,7 +73,7 @@ impl Bench {
         bench
     }
 
-    /// Lets one thing happen. Returns what the node wants done.
+    /// Steps the node, and returns its effects.
     pub fn step(&mut self, input: Input) -> Vec<Effect> {
         let mut effects = Vec::new();
         self.node.step(input, self.rules, &mut Unobserved, &mut effects);
@@ -85,7 +85,7 @@ impl Bench {
         effects
     }
 
-    /// The same, told in words.
+    /// Steps the node, and returns its effects as text.
     pub fn told(&mut self, input: Input) -> Vec<String> {
         self.step(input).iter().map(tell).collect()
     }
@@ -94,7 +94,7 @@ impl Bench {
         self.told(Input::Fired(timer))
     }
 
-    /// A message arrives from that server, of that term.
+    /// Delivers a message with this sender and term.
     pub fn receive(&mut self, from: u8, term: u64, body: Body) -> Vec<String> {
         self.told(Input::Received(Message { from: s(from), to: s(1), term: Term(term), body }))
     }
@@ -104,7 +104,7 @@ impl Bench {
         self.told(Input::Proposed(vec![entry(term).payload]))
     }
 
-    /// The next write is durable.
+    /// Completes the oldest pending write.
     pub fn sync(&mut self) -> Vec<String> {
         let write = self.queue.pop_front().expect("a write is under way");
         let last = self.disk.write(&write);
@@ -119,7 +119,7 @@ impl Bench {
         told
     }
 
-    /// A crash now, and up again.
+    /// Crashes and restarts the node, losing its pending writes.
     pub fn crash(&mut self) {
         self.queue.clear();
         self.node = Node::new(s(1), *self.node.options(), &self.disk, self.rules, &mut Unobserved);
@@ -149,7 +149,7 @@ impl Bench {
         terms(self.disk.log.iter())
     }
 
-    /// next and match of a follower.
+    /// Returns a follower's nextIndex and matchIndex.
     pub fn progress(&self, peer: u8) -> (u64, u64) {
         let progress = self.node.progress(s(peer)).expect("it leads");
         (progress.next.0, progress.matched.0)
@@ -192,7 +192,7 @@ pub fn mismatch(asked: u64, prev: u64, count: u64) -> Body {
     appended(asked, prev, count, AppendOutcome::Mismatch { hint: None })
 }
 
-/// An effect in a few words.
+/// Describes an effect in a few words.
 pub fn tell(effect: &Effect) -> String {
     let name = |timer: &Timer| match timer {
         Timer::Election => "election timer",
@@ -240,7 +240,7 @@ fn in_round(Round(round): Round) -> String {
     if round == 0 { String::new() } else { format!(" r{round}") }
 }
 
-/// What a message says, in a few words.
+/// Describes a message in a few words.
 pub fn say(body: &Body) -> String {
     match body {
         Body::RequestVote { last_index, last_term, transfer } => {
@@ -289,7 +289,7 @@ pub fn say(body: &Body) -> String {
     }
 }
 
-/// The lines of a table, without what frames it; `#` begins a comment.
+/// Splits a text table into rows of cells. `#` starts a comment.
 pub fn rows(table: &str) -> impl Iterator<Item = Vec<&str>> {
     table
         .lines()
@@ -298,28 +298,28 @@ pub fn rows(table: &str) -> impl Iterator<Item = Vec<&str>> {
         .map(|line| line.split('|').map(str::trim).collect())
 }
 
-/// A number in a table.
+/// Parses a table cell as a number.
 #[track_caller]
 pub fn number(text: &str) -> u64 {
     text.parse().unwrap_or_else(|_| panic!("‘{text}’ is not a number"))
 }
 
-/// `3.2` in a table: index 3, term 2.
+/// Parses a table cell such as `3.2`: index 3, term 2.
 #[track_caller]
 pub fn place(text: &str) -> (u64, u64) {
     let (index, term) = text.split_once('.').unwrap_or_else(|| panic!("‘{text}’ is not index.term"));
     (number(index), number(term))
 }
 
-/// A log in a table: `-` is empty.
+/// Reads a table cell as a log, where `-` is empty.
 pub fn dash(text: &str) -> &str {
     if text == "-" { "" } else { text }
 }
 
-// What the dissertation adds.
+// Helpers for the dissertation's extensions.
 
 impl Bench {
-    /// S1 as a follower of this cluster, which need not have it.
+    /// Starts S1 as a follower with this configuration, of which it need not be a member.
     pub fn of(options: Options, configuration: Configuration, term: u64, log: &str) -> Bench {
         let mut disk = Durable::new(configuration);
         disk.hard = HardState { term: Term(term), voted_for: None };
@@ -328,7 +328,7 @@ impl Bench {
         Bench { node, disk, queue: VecDeque::new(), rules: Rules::ALL_ON }
     }
 
-    /// It stands, all voters vote for it, and everything is on disk.
+    /// Elects the node with every voter's vote, and completes its writes.
     pub fn elected(mut self) -> Bench {
         let pre_vote = self.node.options().pre_vote;
         self.fire(Timer::Election);
@@ -347,7 +347,7 @@ impl Bench {
         self
     }
 
-    /// An administrator wants that.
+    /// Requests a membership change.
     pub fn change(&mut self, change: Change) -> Vec<String> {
         self.told(Input::ChangeAsked(change))
     }
@@ -360,7 +360,7 @@ impl Bench {
         self.told(Input::ReadAsked(ReadId(id), mode))
     }
 
-    /// The state machine after that entry, as so many bytes, counted up.
+    /// Gives the node a snapshot up to `index`, whose data is `0..bytes`.
     pub fn take_snapshot(&mut self, index: u64, bytes: u8) -> Vec<String> {
         self.told(Input::SnapshotTaken(Index(index), (0..bytes).collect()))
     }
@@ -371,7 +371,7 @@ pub fn sent(told: &[String]) -> Vec<&str> {
     told.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
 }
 
-/// Whether one of these effects is that one.
+/// Whether the effects include this one.
 pub fn has(told: &[String], effect: &str) -> bool {
     told.iter().any(|told| told == effect)
 }
@@ -384,12 +384,12 @@ pub fn would_vote(asked: u64, granted: bool) -> Body {
     Body::PreVoteReply { asked: Term(asked), granted }
 }
 
-/// A vote request by a candidate whom the leader has asked to stand.
+/// Builds the vote request of a leadership transfer.
 pub fn transfer_request(last_term: u64, last_index: u64) -> Body {
     Body::RequestVote { last_index: Index(last_index), last_term: Term(last_term), transfer: true }
 }
 
-/// The same AppendEntries or answer, of that round.
+/// Sets the heartbeat round of an AppendEntries request or reply.
 pub fn of_round(number: u64, body: Body) -> Body {
     let mut body = body;
     match &mut body {
@@ -402,7 +402,7 @@ pub fn of_round(number: u64, body: Body) -> Body {
     body
 }
 
-/// A piece of a snapshot that ends with the entry (index, term) and is `0, 1, 2, …`: these bytes of it.
+/// Builds a chunk of a snapshot whose last entry is (index, term) and whose data is `0, 1, 2, …`.
 pub fn piece(
     (index, term): (u64, u64),
     configuration: Configuration,
@@ -420,7 +420,7 @@ pub fn piece(
     }
 }
 
-/// The answer to the piece that begins there.
+/// Builds the reply to the snapshot chunk at `offset`.
 pub fn piece_answer(asked: u64, last_index: u64, offset: u64, outcome: SnapshotOutcome) -> Body {
     Body::InstallSnapshotReply {
         asked: Term(asked),

@@ -1,33 +1,32 @@
-//! What the golden links hold, and what became of them. This file stands alone, so that the tests in the
-//! browser can take it in by `#[path]`, and compare with the same lists.
+//! Checks that stored links still open and replay to their recorded results. The browser tests include this
+//! file by `#[path]`, so it imports no other helper.
 
 use wavetank::timeline::{BranchData, Differs, Document, Run, SEMANTICS, Standing};
 
-/// The list: a line each of digest, number of events, name, and link, between tabs.
+/// The golden links, one per line: digest, number of events, name and link, separated by tabs.
 pub const LINKS: &str = include_str!("../golden/links.txt");
-/// How the links of earlier meanings run by this one: a line each of name, `same` or from where on it differs,
-/// and what it comes to, between tabs.
+/// How links from earlier semantics versions replay now, one per line: name, `same` or where it diverges, and
+/// its result.
 pub const EARLIER: &str = include_str!("../golden/links_of_earlier_meanings.txt");
 
-/// A link of the list.
+/// One line of [`LINKS`].
 pub struct Golden<'a> {
-    /// What is in it.
     pub name: &'a str,
-    /// The digest and the number of events at the end of it, when it was made.
+    /// The run's final digest and number of events when the link was made.
     pub end: String,
-    /// From the `w` on.
+    /// The URL fragment, without its `#`.
     pub link: &'a str,
 }
 
 impl Golden<'_> {
-    /// The branch that it shows.
+    /// Decodes the link's branch.
     pub fn branch(&self) -> BranchData {
         let document = Document::from_text(self.link).unwrap_or_else(|why| panic!("{}: {why}", self.name));
         document.branch().expect("a branch is shown").clone()
     }
 }
 
-/// The links of the list.
+/// Parses [`LINKS`].
 pub fn links() -> Vec<Golden<'static>> {
     let read = |line: &'static str| {
         let mut words = line.split('\t');
@@ -37,14 +36,14 @@ pub fn links() -> Vec<Golden<'static>> {
     LINKS.lines().map(read).collect()
 }
 
-/// What the branch comes to: its digest and the number of events.
+/// Replays a branch, and returns its digest and number of events.
 pub fn end_of(branch: &BranchData) -> String {
     let run = Run::replay(&branch.recording).expect("it makes a run");
     format!("{} {}", run.digest(), run.world().events())
 }
 
-/// Whether a run of an earlier meaning goes as it did. The digests in it stand at some places only: from the
-/// last one that is the same on it may differ, and by the first one that is not it does.
+/// Describes whether a run from an earlier version replays identically. Digests are stored only at intervals,
+/// so a divergence is given as a range.
 pub fn verdict(branch: &BranchData) -> String {
     match branch.standing().expect("it makes a run") {
         Standing::Own => "same".into(),
@@ -55,7 +54,7 @@ pub fn verdict(branch: &BranchData) -> String {
     }
 }
 
-/// The second list, as it is now.
+/// Computes the expected contents of [`EARLIER`].
 pub fn earlier() -> String {
     let line = |golden: &Golden| {
         let branch = golden.branch();
@@ -65,8 +64,8 @@ pub fn earlier() -> String {
     links().iter().filter_map(line).collect()
 }
 
-/// Opens each link and does its run again. One of this meaning comes to what it came to when it was made; one of
-/// an earlier meaning comes to that or to what the second list says.
+/// Replays every link. Each must reach its original result, or the one in [`EARLIER`] if it is from an
+/// earlier semantics version.
 pub fn all_open_and_come_to_the_same() {
     let links = links();
     assert!(links.len() >= 24, "{}", links.len());

@@ -1,21 +1,21 @@
-//! Storms that are kept as recordings, and what they came to. This file stands alone, so that the tests in the
-//! browser can take it in by `#[path]`, and compare with the same list.
+//! Checks that stored fault runs replay to their recorded digests. The browser tests include this file by
+//! `#[path]`, so it imports no other helper.
 
 use wavetank::timeline::{Document, Run};
 
-/// Does each recording of the list again, to the digest that it came to when it was made. The list has a line
-/// each of name, digest, number of events, and link, between tabs.
+/// Replays each recording, and compares its digest. Each line of `list` has a name, a digest, a number of
+/// events and a link, separated by tabs.
 pub fn all_come_to_the_same(list: &str) {
     let lines: Vec<&str> = list.lines().collect();
     assert!(lines.len() >= 80, "{} storms", lines.len());
     let mut different: Vec<String> = lines.iter().map(|line| comes_to_the_same(line)).collect();
-    // A digest that sees nothing would be the same for all.
+    // The digests must differ, or a constant digest would pass.
     different.sort();
     different.dedup();
     assert_eq!(different.len(), lines.len(), "no two storms are the same");
 }
 
-/// Does a storm again; gives its digest.
+/// Replays and checks one line's recording, and returns its digest.
 fn comes_to_the_same(line: &str) -> String {
     let words: Vec<&str> = line.split('\t').collect();
     let [name, digest, events, link] = words[..] else { panic!("four words a line: {line}") };

@@ -1,6 +1,5 @@
-//! The recordings of broken rules, judged: what falls with the rule off, and which step refuses with the
-//! rule on. This file stands alone, so that the tests in the browser can take it in by `#[path]`, and
-//! come to the same index.
+//! Replays the recordings of broken rules: which properties are violated with the rule off, and which step is
+//! refused with it on. The browser tests include this file by `#[path]`, so it imports no other helper.
 
 use serde::Serialize;
 use wavetank::check::goal::{Goal, Memory};
@@ -82,38 +81,38 @@ recordings! {
     "preVoteLogUpToDate"
 }
 
-/// What a recording was found to show.
+/// The result of replaying a recording with its rule off and on.
 pub struct Judged {
     pub row: &'static Broken,
-    /// What falls with the rule off, in the order in which it does. Nothing: the rule is harmless.
+    /// The violations with the rule off, in order. Empty if turning the rule off is harmless.
     pub falls: Vec<Fall>,
-    /// Which step refuses with the rule on.
+    /// The step that is refused with the rule on.
     pub refusal: Option<Refusal>,
 }
 
-/// A promise that falls.
+/// A violated property.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Fall {
     pub property: Property,
-    /// The event after which it no longer holds; without one, the end of the recording.
+    /// The event that violates the property. `None` means the end of the recording.
     pub event: Option<EventId>,
     pub sentence: String,
 }
 
-/// A step that refuses.
+/// A step that a rule refuses.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Refusal {
     pub event: EventId,
     pub at_us: u64,
     pub server: Option<ServerId>,
-    /// What happens.
+    /// A description of the event.
     pub sentence: String,
-    /// What the rule compared, and what came of it.
+    /// The values that the rule compared, and its decision.
     pub because: String,
 }
 
-/// All rows of the table, judged.
+/// Replays every row of the table of broken rules.
 pub fn judge_all() -> Vec<Judged> {
     TABLE.iter().map(judge).collect()
 }
@@ -127,8 +126,8 @@ fn judge(row: &'static Broken) -> Judged {
     let on = replay(&recording, recording.setup.rules_off.set(row.rule, true));
     let name = row.name();
     assert_eq!(fallen(row, &on), [], "{name}: the rule is on");
-    // Up to there the runs are one. (What servers decide when a world begins is not observed, so no script
-    // begins with a decision of its rule.)
+    // Both runs are identical up to the rule's first decision. Decisions at startup are not observed, so no
+    // recording begins with one.
     let turn = first(&off, row.rule, Guard::broken).expect("the run takes its wrong turn by the rule");
     let (event, guard) = first(&on, row.rule, Guard::refused).expect("the rule refuses");
     assert_eq!(event.id, turn.0.id, "{name}: where the rule refuses, the other run takes its turn");
@@ -149,7 +148,7 @@ pub fn recording(row: &Broken) -> Recording {
     Recording::from_json(text).expect("the recording can be read")
 }
 
-/// The same recording with these rules off.
+/// Replays a recording with these rules off.
 pub fn replay(recording: &Recording, off: Rules) -> Run {
     let mut recording = recording.clone();
     recording.setup.rules_off = off;
@@ -179,7 +178,7 @@ fn holds(goal: &str, run: &Run) -> bool {
     goal.holds(&(run.world(), run.checker()), Memory::default())
 }
 
-/// The first event in which the rule decides so.
+/// Returns the first event with a guard of this rule that satisfies `how`.
 fn first(run: &Run, rule: Rule, how: fn(&Guard) -> bool) -> Option<(&Event, &Guard)> {
     run.events().iter().find_map(|event| {
         let guard = event.guards.iter().find(|guard| guard.rule == rule && how(guard))?;
@@ -191,14 +190,14 @@ fn first(run: &Run, rule: Rule, how: fn(&Guard) -> bool) -> Option<(&Event, &Gua
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Line<'a> {
-    /// Without it there is no recording: the rule is harmless.
+    /// `None` if turning the rule off is harmless.
     recording: Option<String>,
     rule: Rule,
     title: Said,
     section: &'static str,
-    /// What the recording is to show.
+    /// The property that the recording is meant to violate.
     property: Option<Property>,
-    /// All that falls in it, in order.
+    /// All properties that the recording violates, in order.
     falls: Vec<Property>,
     besides: &'static [Rule],
     options: &'static [&'static str],

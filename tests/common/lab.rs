@@ -1,4 +1,4 @@
-//! What scenarios of a whole cluster are told with: who is cut off, what is agreed on, and dice.
+//! Helpers for whole-cluster scenarios: partitions, membership changes, and checks of agreement.
 #![allow(dead_code)]
 
 use crate::common::*;
@@ -10,7 +10,7 @@ use wavetank::raft::{Body, Change, Message, ServerId, ServerSet};
 use wavetank::sim::{Action, Content, Outcome, Packet, PacketName, Server, Setup, What};
 use wavetank::timeline::Run;
 
-/// A stream of draws from a seed.
+/// A seeded random number generator.
 pub struct Dice(Xoshiro256PlusPlus);
 
 impl Dice {
@@ -37,10 +37,10 @@ pub fn run_of(setup: &Setup) -> Run {
     Run::new(setup).expect("the setup makes a run")
 }
 
-/// These servers, each for itself, hear and are heard by nobody; all others hear each other.
+/// Isolates each of these servers, and connects all others.
 pub fn cut_off(run: &mut Run, alone: ServerSet) {
     let rest = everyone(run).minus(alone);
-    // What is so already need not be said.
+    // The action is refused if the network is already in this state.
     let _ = run.act(Action::Partition { groups: vec![rest] });
 }
 
@@ -64,7 +64,7 @@ pub fn list(set: ServerSet) -> Vec<ServerId> {
     set.iter().collect()
 }
 
-/// The one of these who leads, and whom most voters among them follow, if there is one.
+/// Returns the leader among these servers, if most of their voters follow it.
 pub fn leader_of(run: &Run, among: ServerSet) -> Option<ServerId> {
     let leader = leader(run).filter(|leader| among.contains(*leader))?;
     let node = &server(run, leader.number()).node;
@@ -84,7 +84,7 @@ pub fn await_leader(run: &mut Run, among: ServerSet) -> ServerId {
     leader_of(run, among).expect("it has just been seen")
 }
 
-/// The cluster agrees on one more command: it is done, and at least so many servers have applied it.
+/// Commits one more command, and waits until `at_least` servers have applied it.
 #[track_caller]
 pub fn agree(run: &mut Run, at_least: usize) {
     let value = run.world().events().to_string();
@@ -95,7 +95,7 @@ pub fn agree(run: &mut Run, at_least: usize) {
     });
 }
 
-/// These servers come up again that are down.
+/// Restarts all crashed servers.
 pub fn restart_all(run: &mut Run) {
     let down: Vec<ServerId> =
         run.world().servers().iter().filter(|server| !server.up).map(|server| server.node.id()).collect();
@@ -104,7 +104,7 @@ pub fn restart_all(run: &mut Run) {
     }
 }
 
-/// These servers have the same log, all of it committed and applied, and the same store.
+/// Whether these servers have the same log, fully committed and applied, and the same store.
 pub fn equal(run: &Run, among: ServerSet) -> bool {
     let servers: Vec<&Server> = among.iter().filter_map(|id| run.world().server(id)).collect();
     servers.iter().all(|server| {
@@ -117,19 +117,19 @@ pub fn equal(run: &Run, among: ServerSet) -> bool {
     })
 }
 
-/// Everyone has the same log, all of it committed and applied, and the same store.
+/// Whether all servers have the same log, fully committed and applied, and the same store.
 pub fn all_equal(run: &Run) -> bool {
     equal(run, everyone(run))
 }
 
-/// Everyone is up and connected, agrees on one more command, and has the same state; and no promise
-/// was broken on the way.
+/// Heals all faults and commits one more command. Asserts that all servers converge, and that no property was
+/// violated.
 #[track_caller]
 pub fn comes_together(run: &mut Run) {
     come_together(run, everyone(run));
 }
 
-/// The same for these servers, where others are no longer in the cluster.
+/// Like [`comes_together`], for the servers that are still members.
 #[track_caller]
 pub fn come_together(run: &mut Run, among: ServerSet) {
     connect_all(run);
@@ -139,25 +139,25 @@ pub fn come_together(run: &mut Run, among: ServerSet) {
     assert_eq!(broken(run), [], "{}", story(run));
 }
 
-/// An administrator wants another configuration, and the leader takes it up.
+/// Requests a membership change, which the leader must accept.
 #[track_caller]
 pub fn reconfigure(run: &mut Run, change: Change) {
     act(run, Action::Change { change, at: None });
 }
 
-/// A new server starts, and knows of no cluster.
+/// Boots a new server without a configuration.
 #[track_caller]
 pub fn boot(run: &mut Run, n: u8) {
     act(run, Action::Boot { server: s(n) });
 }
 
-/// An administrator wants that server to lead.
+/// Requests a leadership transfer to this server.
 #[track_caller]
 pub fn hand_over(run: &mut Run, to: ServerId) {
     act(run, Action::Transfer { to, at: None });
 }
 
-/// Whether everyone of these goes by that configuration, and knows that it is committed.
+/// Whether all these servers use this configuration, and know that it is committed.
 pub fn all_go_by(run: &Run, among: ServerSet, voters: &str, learners: &str) -> bool {
     among.iter().all(|id| {
         let node = &server(run, id.number()).node;
@@ -168,14 +168,14 @@ pub fn all_go_by(run: &Run, among: ServerSet, voters: &str, learners: &str) -> b
     })
 }
 
-/// So many commands go straight into the log of that leader.
+/// Appends `count` commands directly to a leader's log.
 pub fn propose_many(run: &mut Run, leader: ServerId, count: usize) {
     for n in 0..count {
         propose(run, leader.number(), &format!("{leader} {n}"));
     }
 }
 
-/// Everyone who leads, in its own opinion, takes one more command.
+/// Proposes a command to every server that considers itself leader.
 pub fn propose_to_leaders(run: &mut Run) {
     for server in list(everyone(run)) {
         let leads = run.world().server(server).is_some_and(|s| s.is_active() && s.node.is_leader());
@@ -185,17 +185,17 @@ pub fn propose_to_leaders(run: &mut Run) {
     }
 }
 
-/// Messages between servers that were sent since event number `since`, by kind.
+/// Counts of messages between servers, by kind.
 #[derive(Debug, Default)]
 pub struct Traffic {
     pub vote_requests: usize,
     pub appends: usize,
-    /// Entries in them, each copy counted.
+    /// The entries in AppendEntries requests, counting each copy.
     pub entries: usize,
     pub answers: usize,
 }
 
-/// Counts what arrived since that event.
+/// Counts the messages delivered since event `since`.
 pub fn traffic(run: &Run, since: u64) -> Traffic {
     let mut traffic = Traffic::default();
     for event in run.events().iter().filter(|event| event.id.0 >= since) {
@@ -214,13 +214,13 @@ pub fn traffic(run: &Run, since: u64) -> Traffic {
     traffic
 }
 
-/// The person's client appends these words, one after the other, to what key `log` is.
+/// Submits an append of `word` to the key `log`.
 pub fn append_word(run: &mut Run, word: &str) {
     let op = Op::Append { key: "log".into(), value: format!("{word} ") };
     submit(run, op);
 }
 
-/// What the person's client knows of its words, by word.
+/// Returns the outcome that the client saw for each appended word.
 pub fn words(run: &Run) -> BTreeMap<String, Outcome> {
     let finished = run.events().iter().filter_map(|event| event.finished.as_deref());
     let of_person = finished.filter(|finished| finished.client.0 == 1);
@@ -231,8 +231,8 @@ pub fn words(run: &Run) -> BTreeMap<String, Outcome> {
     of_person.filter_map(|finished| Some((word(&finished.op)?, finished.outcome.clone()))).collect()
 }
 
-/// What the client was told is true: words that were done are in the store, in the order in which they
-/// were asked for; words that failed are not. Returns how many were done.
+/// Asserts that acknowledged words are in the store in request order, and that failed ones are absent.
+/// Returns the number acknowledged.
 #[track_caller]
 pub fn assert_words(run: &Run) -> usize {
     let told = words(run);
@@ -255,7 +255,7 @@ pub fn assert_words(run: &Run) -> usize {
     done.len()
 }
 
-/// Every word that was done is there once: sessions see to that (D6.3).
+/// Also asserts that each acknowledged word appears only once, as sessions guarantee (dissertation §6.3).
 #[track_caller]
 pub fn assert_words_once(run: &Run) -> usize {
     let done = assert_words(run);
@@ -268,13 +268,13 @@ pub fn assert_words_once(run: &Run) -> usize {
     done
 }
 
-/// Waits until the person's client has no more words to say.
+/// Waits until the client has no pending request.
 #[track_caller]
 pub fn hear_out(run: &mut Run) {
     until(run, 120_000, "the client is through", |run| run.world().clients()[0].call.is_none());
 }
 
-/// An administrator does not let go until all the voters go by that configuration.
+/// Retries a membership change until all voters use the expected configuration.
 #[track_caller]
 pub fn insist(run: &mut Run, change: Change, voters: &str, learners: &str) {
     for _ in 0..50 {
@@ -288,7 +288,7 @@ pub fn insist(run: &mut Run, change: Change, voters: &str, learners: &str) {
     panic!("{change} does not come to an end\n{}", story(run));
 }
 
-/// Lets so much time pass, while messages like these take one to two seconds.
+/// Advances time by `ms`, delaying the messages that match `like` by one to two seconds.
 pub fn wait_with_slow(run: &mut Run, ms: u64, dice: &mut Dice, like: impl Fn(&Message) -> bool) {
     let until_us = run.world().now_us() + ms * 1000;
     let mut held: BTreeMap<PacketName, u64> = BTreeMap::new();

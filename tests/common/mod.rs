@@ -1,5 +1,5 @@
-//! What the stories of the tests are told with.
-// Each test file uses some of it.
+//! Helpers shared by the integration tests, to build, drive and inspect a simulated cluster.
+// Each test program uses only some of these helpers.
 #![allow(dead_code)]
 
 pub mod bench;
@@ -33,7 +33,8 @@ pub fn seeds(full: u64) -> u64 {
     if is_full() { full } else { full.div_ceil(10) }
 }
 
-/// A count that such a test must exceed to show that it was not idle. Few seeds vary more, so their bound is a twentieth.
+/// Scales the count that a seeded test must exceed to show that it exercised something. Few seeds vary more,
+/// so a short run needs only a twentieth.
 pub fn least<N: Div<Output = N> + From<u8>>(full: N) -> N {
     if is_full() { full } else { full / N::from(20) }
 }
@@ -63,12 +64,12 @@ pub fn state(text: &str) -> Run {
     state_with(&Setup::new(1, 1), text)
 }
 
-/// A cluster in the state that the shorthand describes, with that setup (its servers are counted).
+/// Like [`state`], with this setup. The shorthand decides the number of servers.
 pub fn state_with(setup: &Setup, text: &str) -> Run {
     Run::from_start(setup, Start::State(text.into())).expect("the shorthand makes a run")
 }
 
-/// The same, with time standing still from the start: what is on its way at once is dropped.
+/// Like [`state_with`], in manual mode and with the initial messages dropped.
 pub fn still(setup: &Setup, text: &str) -> Run {
     let mut run = state_with(setup, text);
     run.act(Action::Manual { on: true }).unwrap();
@@ -76,7 +77,7 @@ pub fn still(setup: &Setup, text: &str) -> Run {
     run
 }
 
-/// The cluster is in this state, in shorthand; what the shorthand leaves out cannot be compared.
+/// Asserts that the cluster matches this shorthand. Only what the shorthand can express is compared.
 #[track_caller]
 pub fn assert_state(run: &Run, expected: &str) {
     let now = notation::write(run.world());
@@ -85,7 +86,7 @@ pub fn assert_state(run: &Run, expected: &str) {
     assert_eq!(found, expected, "at {} µs", run.world().now_us());
 }
 
-/// The server.
+/// Returns server `n`.
 #[track_caller]
 pub fn server(run: &Run, n: u8) -> &Server {
     run.world().server(s(n)).expect("the server is there")
@@ -101,13 +102,13 @@ pub fn commit(run: &Run, n: u8) -> u64 {
     server(run, n).node.commit().0
 }
 
-/// Who leads the highest term that anyone leads, of those that run.
+/// Returns the running leader with the highest term.
 pub fn leader(run: &Run) -> Option<ServerId> {
     let leads = |server: &&Server| server.is_active() && server.node.is_leader();
     run.world().servers().iter().filter(leads).max_by_key(|s| s.node.term()).map(|s| s.node.id())
 }
 
-/// Lets things happen until it is so, for at most that many milliseconds. Returns when, in µs.
+/// Runs until `holds` is true, and returns that time in microseconds. Panics after `within_ms`.
 #[track_caller]
 pub fn until(run: &mut Run, within_ms: u64, what: &str, holds: impl Fn(&Run) -> bool) -> u64 {
     let limit_us = run.world().now_us() + within_ms * 1000;
@@ -124,14 +125,14 @@ pub fn wait(run: &mut Run, ms: u64) {
     run.run_until(until_us);
 }
 
-/// The last things that happened, for messages of failures.
+/// Describes the last events, for failure messages.
 pub fn story(run: &Run) -> String {
     let events = run.events().iter().rev().take(12).rev();
     let lines: Vec<String> = events.map(|e| format!("{} {:?} {:?}", e.at_us, e.server, e.what)).collect();
     format!("{}\n{}", notation::write(run.world()), lines.join("\n"))
 }
 
-/// Does it, and it is not refused.
+/// Applies an action, and panics if it is refused.
 #[track_caller]
 pub fn act(run: &mut Run, action: Action) -> EventId {
     let told = format!("{action:?}");
@@ -169,19 +170,19 @@ pub fn put(key: &str, value: &str) -> Op {
     Op::Put { key: key.into(), value: value.into() }
 }
 
-/// The person's client asks for it, of whomever it believes to lead.
+/// Submits an operation through the first client, to the server that it believes to be leader.
 #[track_caller]
 pub fn submit(run: &mut Run, op: Op) {
     act(run, Action::Submit { op, to: None, mode: None, client: None });
 }
 
-/// A command goes into the log of that leader, and nobody waits for it.
+/// Appends a command directly to leader `n`'s log, without a client.
 #[track_caller]
 pub fn propose(run: &mut Run, n: u8, text: &str) {
     act(run, Action::Propose { server: s(n), op: Op::Submit { text: text.into() } });
 }
 
-/// What came of the person's last finished request.
+/// Returns the outcome of the first client's last finished request.
 pub fn outcome(run: &Run) -> Option<Outcome> {
     run.world().clients()[0].finished.back().map(|Finished { outcome, .. }| outcome.clone())
 }
@@ -194,7 +195,7 @@ pub fn ask(run: &mut Run, op: Op) -> Outcome {
     outcome(run).expect("it was finished")
 }
 
-/// The messages on their way from one server to another, in the order of their sending.
+/// Returns the messages in flight from one server to another, in sending order.
 pub fn on_way(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
     let (from, to) = (Endpoint::Server(s(from)), Endpoint::Server(s(to)));
     let mut found: Vec<_> = run
@@ -211,7 +212,7 @@ pub fn on_way(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
     found
 }
 
-/// Delivers by hand everything that is on its way from one server to another.
+/// Delivers all messages in flight from one server to another.
 #[track_caller]
 pub fn deliver(run: &mut Run, from: u8, to: u8) {
     let messages = on_way(run, from, to);
@@ -222,14 +223,14 @@ pub fn deliver(run: &mut Run, from: u8, to: u8) {
     }
 }
 
-/// A request there, and its answer back, by hand.
+/// Delivers the pending requests, and then their replies.
 #[track_caller]
 pub fn ask_by_hand(run: &mut Run, from: u8, to: u8) {
     deliver(run, from, to);
     deliver(run, to, from);
 }
 
-/// In manual mode: the disks finish what they write.
+/// In manual mode, completes all pending disk writes.
 pub fn settle(run: &mut Run) {
     if run.world().is_manual() {
         while run.next_us().is_some() {
@@ -238,14 +239,14 @@ pub fn settle(run: &mut Run) {
     }
 }
 
-/// By hand: the server times out, and its requests are written and on their way.
+/// Fires a server's election timer, and completes its write so that its vote requests are sent.
 #[track_caller]
 pub fn time_out(run: &mut Run, n: u8) {
     act(run, Action::Fire { server: s(n), timer: Timer::Election });
     settle(run);
 }
 
-/// By hand: the server times out, and these others answer its request, which elects it.
+/// Elects server `n` manually, with the votes of `voters`.
 #[track_caller]
 pub fn elect_by(run: &mut Run, n: u8, voters: &[u8]) {
     time_out(run, n);
@@ -256,8 +257,7 @@ pub fn elect_by(run: &mut Run, n: u8, voters: &[u8]) {
     drop_all(run, |message| matches!(message.body, Body::RequestVote { .. } | Body::RequestVoteReply { .. }));
 }
 
-/// By hand: that leader sends AppendEntries of the moment to that follower, which receives them, and
-/// the answer comes back.
+/// Sends a fresh AppendEntries from a leader to a follower, and delivers it and its reply.
 #[track_caller]
 pub fn replicate(run: &mut Run, from: u8, to: u8) {
     drop_all(run, |message| message.from == s(from) && message.to == s(to));
@@ -266,8 +266,7 @@ pub fn replicate(run: &mut Run, from: u8, to: u8) {
     ask_by_hand(run, from, to);
 }
 
-/// By hand: that leader sends that follower a heartbeat, even where entries wait; the follower receives it, and
-/// the answer comes back.
+/// Sends an empty AppendEntries even if entries are pending, and delivers it and its reply.
 #[track_caller]
 pub fn heartbeat(run: &mut Run, from: u8, to: u8) {
     act(run, Action::Send { from: s(from), to: s(to), empty: true });
@@ -275,7 +274,7 @@ pub fn heartbeat(run: &mut Run, from: u8, to: u8) {
     ask_by_hand(run, from, to);
 }
 
-/// By hand: all messages between servers vanish that are like this.
+/// Drops all messages between servers that match `like`.
 pub fn drop_all(run: &mut Run, like: impl Fn(&Message) -> bool) {
     let mut names: Vec<PacketName> = run
         .world()
@@ -290,7 +289,7 @@ pub fn drop_all(run: &mut Run, like: impl Fn(&Message) -> bool) {
     }
 }
 
-/// How many events of the trace are like this.
+/// Counts the trace's events that match `like`.
 pub fn count(run: &Run, like: impl Fn(&What) -> bool) -> usize {
     run.events().iter().filter(|event| like(&event.what)).count()
 }
@@ -305,12 +304,12 @@ pub fn without(setup: &Setup, off: &[Rule]) -> Setup {
     Setup { rules_off: Rules::without(off), ..setup.clone() }
 }
 
-/// The promises that were broken, in the order in which they were.
+/// Returns the violated properties, in order of violation.
 pub fn broken(run: &Run) -> Vec<Property> {
     run.violations().iter().map(|violation| violation.property).collect()
 }
 
-/// Two servers never disagree about what is committed, and all who are up have committed up to here.
+/// Asserts that every running server has committed up to `index`.
 #[track_caller]
 pub fn assert_all_committed(run: &Run, index: u64) {
     for server in run.world().servers().iter().filter(|server| server.up) {

@@ -1,4 +1,4 @@
-//! One bare node in configurations of every kind, and what it wants done, as data.
+//! Helpers that drive a single node in any configuration, and inspect its effects as data.
 #![allow(dead_code)]
 
 use crate::common::bench::*;
@@ -32,7 +32,7 @@ pub fn of_terms(terms: &str) -> Vec<Entry> {
     entries(terms).iter().cloned().collect()
 }
 
-/// S1 of that configuration, as it comes up with these entries on its disk.
+/// Starts S1 with this configuration, and these entries on its disk.
 pub fn node(options: Options, configuration: &str, term: u64, log: &[Entry]) -> Bench {
     let mut bench = Bench::with(options, 1, term, 0, "");
     bench.disk.log = wavetank::raft::Log::new(members(configuration));
@@ -41,7 +41,7 @@ pub fn node(options: Options, configuration: &str, term: u64, log: &[Entry]) -> 
     bench
 }
 
-/// The same as the leader of the next term, everything on disk.
+/// Like [`node`], but elected leader of the next term, with all writes complete.
 pub fn leader(options: Options, configuration: &str, term: u64, log: &[Entry]) -> Bench {
     let mut bench = node(options, configuration, term, log);
     elect(&mut bench);
@@ -68,7 +68,7 @@ pub fn elect(bench: &mut Bench) {
     assert!(bench.node.is_leader(), "{}", bench.state());
 }
 
-/// A message arrives. What the node wants done, as data.
+/// Delivers a message, and returns the node's effects.
 pub fn hear(bench: &mut Bench, from: u8, term: u64, body: Body) -> Vec<Effect> {
     bench.step(Input::Received(Message { from: s(from), to: s(1), term: Term(term), body }))
 }
@@ -84,7 +84,7 @@ pub fn append_entries((index, term): (u64, u64), new: &[Entry], leader_commit: u
     }
 }
 
-/// Everything that is on its way to the disk gets there. What the node wants done then.
+/// Completes all pending writes, and returns the resulting effects.
 pub fn write_all(bench: &mut Bench) -> Vec<Effect> {
     let mut effects = Vec::new();
     while let Some(write) = bench.queue.pop_front() {
@@ -111,7 +111,7 @@ pub fn install(last_index: u64, last_term: u64, configuration: &str) -> Body {
     piece(last_index, last_term, configuration, 0, b"state", true)
 }
 
-/// A piece of a snapshot.
+/// Builds one chunk of a snapshot.
 pub fn piece(index: u64, term: u64, configuration: &str, offset: u64, data: &[u8], done: bool) -> Body {
     Body::InstallSnapshot {
         last_index: Index(index),
@@ -124,7 +124,7 @@ pub fn piece(index: u64, term: u64, configuration: &str, offset: u64, data: &[u8
     }
 }
 
-/// The snapshot up to that index has arrived.
+/// Builds the reply that confirms a snapshot up to `last_index`.
 pub fn installed(asked: u64, last_index: u64) -> Body {
     Body::InstallSnapshotReply {
         asked: Term(asked),
@@ -144,12 +144,12 @@ pub fn to(effects: &[Effect], peer: u8) -> Vec<&Body> {
     to_peer.collect()
 }
 
-/// Whether any message leaves at all.
+/// Whether the effects send any message.
 pub fn speaks(effects: &[Effect]) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::Send(..)))
 }
 
-/// Whether that server is told to stand.
+/// Whether the effects send TimeoutNow to `peer`.
 pub fn told_to_stand(effects: &[Effect], peer: u8) -> bool {
     to(effects, peer).contains(&&Body::TimeoutNow)
 }
@@ -163,7 +163,7 @@ pub fn carried(effects: &[Effect], peer: u8) -> usize {
     to(effects, peer).iter().map(count).sum()
 }
 
-/// The answer to the pieces of a snapshot among these effects, whoever gets it.
+/// Returns the outcomes of all InstallSnapshot replies among the effects.
 pub fn outcomes(effects: &[Effect]) -> Vec<SnapshotOutcome> {
     let replies = effects.iter().filter_map(|effect| match effect {
         Effect::Send(Message { body: Body::InstallSnapshotReply { outcome, .. }, .. }, _) => Some(*outcome),
@@ -172,7 +172,7 @@ pub fn outcomes(effects: &[Effect]) -> Vec<SnapshotOutcome> {
     replies.collect()
 }
 
-/// That server has stored all the entries that these effects send it, and says so.
+/// Replies with success to every AppendEntries that the effects send to `peer`.
 pub fn obey(bench: &mut Bench, peer: u8, effects: &[Effect]) -> Vec<Effect> {
     let term = bench.node.term().0;
     let mut then = Vec::new();
@@ -191,7 +191,7 @@ pub fn obey(bench: &mut Bench, peer: u8, effects: &[Effect]) -> Vec<Effect> {
     then
 }
 
-/// A heartbeat, which these servers answer. What the leader wants done on the way.
+/// Fires a heartbeat that `peers` acknowledge, and returns the leader's effects.
 pub fn beat(bench: &mut Bench, peers: &[u8]) -> Vec<Effect> {
     let mut effects = bench.step(Input::Fired(Timer::Heartbeat));
     let sent = effects.clone();
@@ -202,7 +202,7 @@ pub fn beat(bench: &mut Bench, peers: &[u8]) -> Vec<Effect> {
     effects
 }
 
-/// No read.
+/// An empty list of read ids.
 pub const NONE: [u64; 0] = [];
 
 /// Which reads are answered by these effects.
@@ -223,7 +223,7 @@ pub fn turned_away(effects: &[Effect]) -> Vec<u64> {
     reads.collect()
 }
 
-/// Why something is not done, if these effects say so.
+/// Returns the first refusal among the effects.
 pub fn refusal(effects: &[Effect]) -> Option<Refused> {
     effects.iter().find_map(|effect| match effect {
         Effect::Refused(why) => Some(*why),
@@ -231,7 +231,7 @@ pub fn refusal(effects: &[Effect]) -> Option<Refused> {
     })
 }
 
-/// Whether a proposal is in the log now.
+/// Proposes a command, and returns whether the node accepted it.
 pub fn accepts(bench: &mut Bench) -> bool {
     let term = bench.node.term().0;
     let effects = bench.step(Input::Proposed(vec![entry(term).payload]));
@@ -250,7 +250,7 @@ pub fn ask_transfer(bench: &mut Bench, to: u8) -> Vec<Effect> {
     bench.step(Input::TransferAsked(s(to)))
 }
 
-/// The state machine as it was after that entry is handed over, and written.
+/// Gives the node a snapshot up to `index`, and completes its write.
 pub fn compact(bench: &mut Bench, index: u64) -> Vec<Effect> {
     let data: Arc<[u8]> = format!("state at {index}").into_bytes().into();
     let mut effects = bench.step(Input::SnapshotTaken(Index(index), data));
@@ -258,7 +258,7 @@ pub fn compact(bench: &mut Bench, index: u64) -> Vec<Effect> {
     effects
 }
 
-/// Up to where the node's snapshot goes.
+/// Returns the last index of the node's snapshot, or 0 without one.
 pub fn covered(bench: &Bench) -> u64 {
     bench.node.snapshot().map_or(0, |snapshot| snapshot.index.0)
 }
@@ -272,7 +272,7 @@ pub fn starts(effects: &[Effect], timer: Timer) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::SetTimer(which, _) if *which == timer))
 }
 
-/// Whether something goes to the disk.
+/// Whether the effects include a disk write.
 pub fn writes(effects: &[Effect]) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::Persist(_)))
 }

@@ -1,12 +1,12 @@
-//! A random recording, sought in random order, across branches: every moment is what a straight replay
-//! shows. Shared by the native tests and those in the browser.
+//! Checks that seeking to random moments and branches gives the same state as replaying from the start.
+//! Shared by the native and the browser tests.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use wavetank::raft::{Rule, Rules, ServerId, Timer};
 use wavetank::sim::{Action, Purpose, Seed, Setup, chaos, draw};
 use wavetank::timeline::{Actor, BranchId, Recording, Run, Script, Target, Timeline};
 
-/// What was compared.
+/// Counts of the comparisons made.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Compared {
     pub moments: u32,
@@ -24,7 +24,7 @@ impl Dice {
     }
 }
 
-/// A storm as a recording; in some of them a rule is off, so that promises fall.
+/// Records a run with random faults. Some seeds turn a rule off, so that properties are violated.
 pub fn storm(seed: u64, until_us: u64) -> Recording {
     let off = if seed.is_multiple_of(4) { Rules::without(&[Rule::VoteSurvivesCrash]) } else { Rules::ALL_ON };
     let plan = if seed.is_multiple_of(2) { chaos::plan } else { chaos::plan_of_all };
@@ -39,7 +39,7 @@ pub fn storm(seed: u64, until_us: u64) -> Recording {
             let _ = run.act(action);
         }
         if number % 40 == 7 {
-            // Time stands still for a while.
+            // Include a stretch of manual mode.
             let _ = run.act(Action::Manual { on: true });
             let _ = run
                 .act(Action::Fire { server: ServerId::first(1).next().expect("S1"), timer: Timer::Election });
@@ -51,7 +51,7 @@ pub fn storm(seed: u64, until_us: u64) -> Recording {
     run.recording()
 }
 
-/// Everything that a run is at a moment, as one number: world, checker, digest, and the last events.
+/// Hashes a run's whole state: world, checker, digest and recent events.
 fn print(run: &Run) -> u64 {
     let mut hasher = DefaultHasher::new();
     format!("{:?}", run.world()).hash(&mut hasher);
@@ -61,7 +61,7 @@ fn print(run: &Run) -> u64 {
     hasher.finish()
 }
 
-/// The run at a moment, by doing the recording straight from its beginning.
+/// Replays a recording from its start up to `target`.
 fn straight(recording: &Recording, target: Target) -> Run {
     let (mut run, mut script) = Script::begin(recording).expect("a storm makes a run");
     let is_before = |run: &mut Run, script: &Script| match target {
@@ -88,8 +88,8 @@ fn random_target(dice: &mut Dice, events: u64, end_us: u64) -> Target {
     }
 }
 
-/// Whether the trace is what it should be: its events follow on each other and end at the moment, and what
-/// is known of the future follows on them.
+/// Asserts that the trace's events are consecutive and end at the current moment, and that the known later
+/// events continue them.
 fn check_trace(timeline: &Timeline, whole: &Run, seed: u64) {
     let run = timeline.run();
     let events = run.world().events();
@@ -105,12 +105,12 @@ fn check_trace(timeline: &Timeline, whole: &Run, seed: u64) {
     assert_eq!(around.len() as u64, known - from, "seed {seed}: from {from} on");
     for (id, event) in (from..).zip(&around) {
         assert_eq!(event.id.0, id, "seed {seed}");
-        // Of a long run the straight replay keeps the end only.
+        // The reference replay keeps only the last events of a long run.
         assert!(whole.event(event.id).is_none_or(|known| known == event), "seed {seed}: event {id}");
     }
 }
 
-/// One recording, so many moments of it.
+/// Checks `moments` random moments of one seed's recording.
 pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
     let recording = storm(seed, until_us);
     let mut dice = Dice(Seed(seed), 0);
@@ -138,7 +138,7 @@ pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
         compared.moments += 1;
         compared.backwards += u32::from(timeline.run().world().events() < before);
         match dice.below(7) {
-            // Somebody acts, and then some time goes by.
+            // Apply an action, and then advance time.
             0 => {
                 let server = ServerId::first(3).nth(dice.below(3) as usize).expect("there are three");
                 let up = timeline.run().world().server(server).is_some_and(|s| s.up);
@@ -163,7 +163,7 @@ pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
                     compared.branches += u32::from(!was_at_end);
                 }
             }
-            // Another branch is looked at: it is what it was.
+            // Switch to another branch, which must be unchanged.
             1 => {
                 let (id, recording) = forked[dice.below(forked.len() as u64) as usize].clone();
                 assert!(timeline.switch(id), "seed {seed}");

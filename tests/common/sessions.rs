@@ -1,16 +1,16 @@
-//! Runs as people leave them behind, for tests of links and documents.
+//! Generates documents that resemble users' sessions, for tests of links and files.
 
 use wavetank::raft::ServerId;
 use wavetank::sim::{Action, Seed, Setup, chaos};
 use wavetank::timeline::{BranchData, DigestMark, Document, Recording, Run};
 
-/// A session of so many actions: those of a storm, and after every third something that is done to a message
-/// on its way, as by hand. With marks, which a replay is held against.
+/// Returns a document with `actions` actions: random faults, and a perturbed message after every third. It
+/// has digests against which to check a replay.
 pub fn session(seed: u64, actions: usize, of_all: bool) -> Document {
     let us = 400_000 * actions as u64 + 2_000_000;
     let (setup, mut planned): (Setup, Vec<(u64, Action)>) =
         if of_all { chaos::plan_of_all(Seed(seed), 5, us) } else { chaos::plan(Seed(seed), 5, us) };
-    // Where the storm is too quiet, servers are crashed and restarted.
+    // If the fault plan has too few actions, add crashes and restarts.
     let mut at_us = planned.last().map_or(0, |(at_us, _)| *at_us);
     while planned.len() < actions {
         at_us += 123_457;
@@ -45,12 +45,12 @@ pub fn session(seed: u64, actions: usize, of_all: bool) -> Document {
     with_marks(run.recording(), &marks)
 }
 
-/// The digest of the moment.
+/// Returns the run's current digest and number of events.
 pub fn mark(run: &Run) -> DigestMark {
     DigestMark { events: run.world().events(), digest: run.digest() }
 }
 
-/// The document of a recording with at most thirty of these marks, the last one among them.
+/// Builds a document with at most thirty of these digests, including the last.
 pub fn with_marks(recording: Recording, marks: &[DigestMark]) -> Document {
     let mut document = Document::of(recording);
     let every = marks.len().div_ceil(30).max(1);

@@ -1,11 +1,11 @@
-//! What the campaigns share: what storms find when a rule is off.
+//! Helpers to check that runs with random faults detect a rule that is switched off.
 
 use wavetank::check::{Checker, Property};
 use wavetank::explore::{STORM_US, Script, weather};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::World;
 
-/// Does something for each seed below, on two threads. The results are in the order of the seeds.
+/// Calls `work` for each seed in `0..seeds`, on two threads. The results are in seed order.
 pub fn for_seeds<T: Send>(seeds: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> {
     let mut results = Vec::new();
     wavetank::explore::for_seeds(0..seeds, 2, work, |_, result| {
@@ -15,8 +15,7 @@ pub fn for_seeds<T: Send>(seeds: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> 
     results
 }
 
-/// What storms find when a rule is off: for each of the first seeds that found something, which promise
-/// fell first.
+/// Runs random faults with a rule off. Returns the first violated property of each seed that finds one.
 pub fn caught(rule: Rule, seeds: u64, plan: impl Fn(u64) -> Script + Sync) -> Vec<Property> {
     let found = for_seeds(seeds, |seed| {
         let (mut setup, actions) = plan(seed);
@@ -29,7 +28,7 @@ pub fn caught(rule: Rule, seeds: u64, plan: impl Fn(u64) -> Script + Sync) -> Ve
     found.into_iter().flatten().collect()
 }
 
-/// A storm catches each of these rules when it is off.
+/// Asserts that random faults detect each rule's absence within the given number of seeds.
 pub fn assert_caught(rules: &[(Rule, u64)], plan: impl Fn(u64) -> Script + Sync) {
     for &(rule, seeds) in rules {
         let found = caught(rule, seeds, &plan);

@@ -1,7 +1,7 @@
-//! One measurement of one build of Wavetank, printed as a number. The same source is built with two versions of the
-//! library, and `cargo xtask bench --builds` runs them in turns. So it uses only what both versions have.
+//! Prints one measurement of one build of Wavetank. `cargo xtask bench --builds` compiles this source against
+//! two versions of the library and runs them alternately, so it may use only the API that both have.
 //!
-//! Times are those of the processor, not of the clock on the wall: a busy machine disturbs them least.
+//! It measures CPU time where it can, which a busy machine disturbs less than wall-clock time.
 
 mod processor;
 mod storms;
@@ -83,14 +83,14 @@ fn digests(folder: &str) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-/// Simulated minutes a second.
+/// Replays a folder's recordings, and returns simulated minutes per second.
 fn replayed(folder: &str, replay: impl Fn(&Recording)) -> f64 {
     let recordings = recordings(folder);
     let us: u64 = recordings.iter().map(|(_, recording)| recording.end.at_us).sum();
     us as f64 / 60e6 / seconds(|| recordings.iter().for_each(|(_, recording)| replay(recording)))
 }
 
-/// Does a recording again with all checks and nothing else.
+/// Replays a recording with the property checker, but without a trace.
 fn checked(recording: &Recording) {
     let mut world = World::new(&recording.setup);
     let mut checker = Checker::new(&world);
@@ -101,7 +101,7 @@ fn checked(recording: &Recording) {
     go_to((recording.end.at_us, recording.end.k), &mut world, &mut checker);
 }
 
-/// Lets everything happen that happens before that moment.
+/// Runs all events before the given moment.
 fn go_to((at_us, k): (u64, u32), world: &mut World, checker: &mut Checker) {
     if at_us > world.now_us() {
         world.run_until(at_us - 1, checker);
@@ -125,7 +125,7 @@ fn traced(setup: &Setup) -> f64 {
     SECONDS as f64 / seconds(|| run.run_until(SECONDS * 1_000_000))
 }
 
-/// Distinct states a second of the clock: all of Figure 2 within small bounds, no run to find.
+/// Returns the distinct states per wall-clock second of an exhaustive search of Figure 2 within small bounds.
 fn states(threads: usize) -> f64 {
     let goal: Goal = "violated".parse().expect("it is a goal");
     let within = Search { threads, states_max: 2_000_000, ..Search::new(3, Grain::Gesture, goal) };

@@ -1,8 +1,8 @@
-//! The time of the processor.
+//! Measures the CPU time of the current thread.
 
 use std::time::Instant;
 
-/// Seconds of the processor that this takes on this thread; of the clock, where the system does not tell.
+/// Returns the CPU seconds that `work` takes, or wall-clock seconds if the system does not report CPU time.
 pub fn seconds(work: impl FnOnce()) -> f64 {
     let (before, start) = (taken(), Instant::now());
     work();
@@ -12,7 +12,7 @@ pub fn seconds(work: impl FnOnce()) -> f64 {
     }
 }
 
-/// Nanoseconds that this thread has had so far. Linux tells.
+/// Returns this thread's CPU time in nanoseconds. `None` except on Linux.
 fn taken() -> Option<u64> {
     std::fs::read_to_string("/proc/thread-self/schedstat").ok()?.split(' ').next()?.parse().ok()
 }

@@ -1,4 +1,4 @@
-//! Recordings of storms, as this build plans them.
+//! Generates recordings of runs with random faults, for both builds to replay.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -8,7 +8,7 @@ use wavetank::raft::Rules;
 use wavetank::sim::World;
 use wavetank::timeline::{Recording, Start, moment};
 
-/// Makes so many, one for each seed from 0 on.
+/// Writes `count` recordings into a folder, one for each seed from 0.
 pub fn make(folder: &Path, count: u64) -> ExitCode {
     std::fs::create_dir_all(folder).expect("the folder can be made");
     for seed in 0..count {

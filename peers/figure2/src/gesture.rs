@@ -1,4 +1,4 @@
-//! Gestures: the steps of a search, each a thing that a person can make happen.
+//! The steps of the search: timeouts, RPCs, client requests and restarts.
 
 use crate::Setup;
 use crate::property::Properties;
@@ -7,10 +7,10 @@ use crate::rules::Rule;
 use crate::state::{Body, Id, Leaders, Message, Role, Server, State, Term};
 use std::fmt;
 
-/// What happens to a request and its reply.
+/// Whether an RPC completes, or its request or reply is delayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Passage {
-    /// Both arrive.
+    /// The request and the reply both arrive.
     Whole,
     /// The request is held before it arrives.
     RequestHeld,
@@ -41,11 +41,11 @@ pub enum Gesture {
     Release(Message),
 }
 
-/// What can be done in a state, within the bounds.
+/// Lists the steps that are possible in a state, within the bounds.
 pub fn gestures(setup: &Setup, state: &State) -> Vec<Gesture> {
     let mut found = Vec::with_capacity(32);
     let bounds = setup.bounds;
-    // While as many messages are held as may be, everything passes whole.
+    // At the limit of held messages, every RPC must complete.
     let passages =
         if state.held.len() < usize::from(bounds.held) { &Passage::ALL[..] } else { &Passage::ALL[..1] };
     for id in 0..setup.servers {
@@ -63,8 +63,8 @@ pub fn gestures(setup: &Setup, state: &State) -> Vec<Gesture> {
             for &passage in passages {
                 match server.role {
                     Role::Follower => {}
-                    // Requests are repeated until there is an answer (§5.5). A vote is one; who refused may be
-                    // asked again.
+                    // Requests are retried until they are answered (§5.5). Only a granted vote counts here,
+                    // so a server that refused may be asked again.
                     Role::Candidate { votes, .. } if votes.has(other) => {}
                     Role::Candidate { .. } => {
                         found.push(Gesture::Ask { candidate: id, voter: other, passage });
@@ -83,7 +83,7 @@ pub fn gestures(setup: &Setup, state: &State) -> Vec<Gesture> {
     found
 }
 
-/// Does a gesture that [`gestures`] offers: the state after it, and what it violated on the way.
+/// Applies one of the [`gestures`]. Returns the next state, and the properties that the step violated.
 pub fn apply(setup: &Setup, state: &State, gesture: &Gesture) -> (State, Properties) {
     let mut cluster = Cluster::new(setup.rules, setup.servers, state.clone());
     match *gesture {
@@ -112,7 +112,7 @@ pub fn apply(setup: &Setup, state: &State, gesture: &Gesture) -> (State, Propert
     (cluster.state, cluster.violated)
 }
 
-/// A message goes its way, and its reply.
+/// Delivers or holds a request, and then its reply.
 fn pass(cluster: &mut Cluster, message: &Message, passage: Passage) {
     if passage == Passage::RequestHeld {
         cluster.state.held.push(*message);
@@ -127,9 +127,9 @@ fn pass(cluster: &mut Cluster, message: &Message, passage: Passage) {
     }
 }
 
-/// Forgets what can no longer matter, so that states that can't be told apart any more are one.
+/// Removes data that can no longer affect the run, so that equivalent states compare equal.
 fn settle(setup: &Setup, state: &mut State) {
-    // All of it is about terms that are over, and a server may come back to one if it forgets its term.
+    // These reductions concern past terms, and are unsound if a crash can send a server back to one.
     if setup.rules.on(Rule::TermSurvivesCrash) {
         let drops = setup.rules.on(Rule::DropStaleReplies);
         if drops {
@@ -138,7 +138,7 @@ fn settle(setup: &Setup, state: &mut State) {
         if setup.reduced {
             forget_terms_that_all_have_left(setup, state);
         }
-        // An old vote that is counted may be given in an old election.
+        // If stale replies are counted, votes from an old election still matter.
         if setup.reduced && drops {
             forget_the_last_election(setup, state);
         }
@@ -146,22 +146,22 @@ fn settle(setup: &Setup, state: &mut State) {
     state.held.sort_unstable();
 }
 
-/// The lowest term of a server.
+/// Returns the lowest current term among the servers.
 fn lowest_term(setup: &Setup, state: &State) -> Term {
     let servers = &state.servers[..usize::from(setup.servers)];
     servers.iter().map(|server| server.term).min().unwrap_or_default()
 }
 
-/// Nobody comes to lead any more in a term that all have left, and every leader is of a later one, whatever it
-/// was.
+/// Forgets the history of terms that every server has left. Nobody can be elected in them, and every future
+/// leader has a later term.
 fn forget_terms_that_all_have_left(setup: &Setup, state: &mut State) {
     let lowest = lowest_term(setup, state);
     state.leaders[..usize::from(lowest)].fill(Leaders::default());
     state.committed.iter_mut().filter(|fact| fact.term < lowest).for_each(|fact| fact.term = 0);
 }
 
-/// Nobody comes to lead in a term that all have reached and in which there is no candidate; so it does not
-/// matter who voted for whom in it, nor who leads, as long as nobody has to be told from a second leader.
+/// Forgets the votes and the leader of the lowest term, once it has no candidate. No further leader can be
+/// elected in it.
 fn forget_the_last_election(setup: &Setup, state: &mut State) {
     let lowest = lowest_term(setup, state);
     let servers = &mut state.servers[..usize::from(setup.servers)];
@@ -176,8 +176,8 @@ fn forget_the_last_election(setup: &Setup, state: &mut State) {
     }
 }
 
-/// A reply that would be dropped, and that bears no new term, is no more under way: it does not count against
-/// the bound.
+/// Removes held replies that would be dropped as stale and carry no newer term, so that they do not count
+/// against the bound.
 fn forget_replies_that_come_too_late(state: &mut State) {
     let servers = &state.servers;
     state.held.retain(|message| {

@@ -1,44 +1,41 @@
-//! Figure 2 of the Raft paper (Ongaro and Ousterhout, extended version, 2014) as a plain breadth-first search,
-//! to hold against another one: it shares a specification with Wavetank and not a line of code.
+//! An independent model checker for Figure 2 of the Raft paper (Ongaro and Ousterhout, extended version,
+//! 2014). It cross-checks Wavetank's search, with which it shares a specification but no code.
 //!
-//! Start at [`search`]. A state is the servers' variables and what is under way ([`State`]); a step is a
-//! [`Gesture`]; what a server does is in `protocol.rs`, which can be read beside the figure. The properties are
-//! the five of Figure 3 ([`Property`]).
+//! Start at [`search`], a plain breadth-first search. A [`State`] holds the servers' variables and the
+//! delayed messages, and a [`Gesture`] leads to the next. `protocol.rs` can be read beside the figure. The
+//! properties are the five of Figure 3 ([`Property`]).
 //!
-//! # Gestures
+//! # Steps
 //!
-//! One timeout of a server that does not lead; one RequestVote or AppendEntries with its reply; one command for
-//! a leader; one crash with its restart; one message held or released. A leader may send everything from
-//! nextIndex, or nothing although there is something to send. A request can be held before it arrives, or its
-//! reply; a request that is released brings its reply back in the same gesture. What is written is durable at
-//! once. A new leader appends nothing.
+//! A step is one of: an election timeout; a RequestVote or AppendEntries with its reply; a client's command;
+//! a crash with its restart; holding or releasing a message. A leader sends either everything from nextIndex,
+//! or an empty heartbeat. A request or its reply can be held, and a released request is answered in the same
+//! step. Writes are durable at once. A new leader appends no entry.
 //!
 //! # Where the paper leaves a choice
 //!
-//! - A candidate may ask until the vote is there (§5.5: requests are repeated until there is an answer). Who
-//!   refused may be asked again. Refusals are remembered only without `quorumOfAll`, where they count.
-//! - Without `quorumOfAll` a candidate's own vote is the only answer at first, and a majority of it.
-//! - nextIndex does not fall to matchIndex, nor matchIndex by an answer that comes late; commitIndex never falls.
-//! - A leader that receives AppendEntries of its own term (only with a rule off) takes no notice of them, and
-//!   does not answer; the figure says nothing of it, as there can be no second leader. So no rule of this list
-//!   violates Leader Append-Only. A leader that keeps its role in a higher term leads in that term.
-//! - Of a heartbeat the "last new entry" is the one at prevLogIndex. Where `heartbeatChecked` is off,
-//!   prevLogIndex is not looked at, and a heartbeat lets commitIndex rise to leaderCommit as far as the log goes.
-//! - A heartbeat deletes what is behind prevLogIndex where `truncateOnlyOnConflict` is off.
-//! - Without both `lastTermFirst` and `lengthBreaksTies`, only the terms of the last entries are compared;
-//!   without both `truncateOnlyOnConflict` and `deleteConflicts`, nothing is deleted where an entry conflicts.
-//! - The commit rule is looked at whenever a leader's log, role or matchIndex changes. What commitIndex passes
-//!   when it rises is committed; an entry that comes to stand below it later is not.
-//! - A committed entry's term is the lowest that a server had when its commitIndex reached it. Leader
-//!   Completeness is about the leaders that there are then or later. Once State Machine Safety is violated at
-//!   an index, it is about the entry that was committed first there.
-//! - Log Matching compares logs that are there at the same moment, the other properties the whole past.
-//! - A held reply to a request of a term that its receiver has left is gone, and no longer counts as held, if
-//!   it bears no higher term either: it would be dropped. Not so where replies are not dropped, or where a
-//!   server may forget its term.
+//! - A candidate may ask a server again until it has its vote (§5.5). Refusals are remembered only without
+//!   `quorumOfAll`, where they count.
+//! - Without `quorumOfAll`, a candidate's own vote is at first the only answer, and so a majority.
+//! - nextIndex stays above matchIndex, a late reply never lowers matchIndex, and commitIndex never decreases.
+//! - A leader ignores AppendEntries of its own term, which occur only with a rule off. So no rule of this
+//!   model violates Leader Append-Only. A leader that keeps its role in a higher term leads that term.
+//! - A heartbeat's "last new entry" is the one at prevLogIndex. Without `heartbeatChecked`, prevLogIndex is
+//!   ignored, and commitIndex rises to leaderCommit or the end of the log.
+//! - Without `truncateOnlyOnConflict`, a heartbeat deletes the entries after prevLogIndex.
+//! - Without both `lastTermFirst` and `lengthBreaksTies`, only the terms of the last entries are compared.
+//!   Without both `truncateOnlyOnConflict` and `deleteConflicts`, a conflict deletes nothing.
+//! - The commit rule is evaluated whenever a leader's log, role or matchIndex changes. An entry is committed
+//!   when commitIndex passes it, and not by being written below commitIndex later.
+//! - An entry's commit term is the lowest term of a server whose commitIndex reached it. Leader Completeness
+//!   applies to the leaders at that time or later. If two entries were committed at one index, it applies to
+//!   the first.
+//! - Log Matching compares the logs of one state. The other properties cover the whole history.
+//! - A held reply is discarded if it answers a request of an earlier term and carries no higher term, since
+//!   its receiver would drop it. It is kept if stale replies count, or if a server may forget its term.
 //!
-//! A command is named by the index at which it was taken, its term and which of the term's leaders took it; servers see only the
-//! term. Otherwise two leaders of one term would take the same commands.
+//! A command is identified by its index, its term, and which of that term's leaders accepted it, so that two
+//! leaders of one term accept different commands. Servers see only the term.
 
 #![forbid(unsafe_code)]
 

@@ -1,14 +1,16 @@
-//! A state in a few bytes, and one spelling for all states that differ only in the servers' names.
+//! Encodes a state in a few bytes. States that differ only by a permutation of server ids get the same
+//! encoding.
 
 use crate::Setup;
 use crate::state::{Body, Committed, Entry, Id, Leaders, Log, Message, Role, Server, Set, State};
 
-/// How the states of one search are spelled.
+/// Encodes and decodes the states of one search.
 pub struct Packer {
     servers: u8,
-    /// Bits of a server's number, one value being left for none, of a term, of an index or a length.
+    /// The bit widths of a server id (with a spare value for none), a term, and an index or length.
     bits: Bits,
-    /// The orders in which the servers may stand: only their own if the search is not reduced. The first is that one.
+    /// The permutations of the servers to try, starting with the identity. An unreduced search has only that
+    /// one.
     orders: Vec<Vec<Id>>,
     best: Writer,
     other: Writer,
@@ -38,10 +40,10 @@ impl Packer {
         }
     }
 
-    /// The spelling of the state: the least of those that other names of the servers give.
+    /// Returns the canonical encoding of a state: the smallest over the permutations of the servers.
     ///
-    /// Every order would have to be tried, but one whose servers do not ascend by what has no name in it (see
-    /// [`nameless`]) is passed over. That is the same choice for all states that differ only in names.
+    /// Only permutations that sort the servers by [`nameless`] are tried, which picks the same set for all
+    /// symmetric states.
     pub fn pack(&mut self, state: &State) -> &[u8] {
         let mut found = false;
         for order in &self.orders {
@@ -59,13 +61,13 @@ impl Packer {
         &self.best.bytes
     }
 
-    /// The state that was spelled so.
+    /// Decodes a state.
     pub fn unpack(&self, bytes: &[u8]) -> State {
         read(&mut Reader { bytes, at: 0 }, self.bits, self.servers)
     }
 }
 
-/// All orders of the servers.
+/// Lists all permutations of the ids.
 fn orders_of(ids: &[Id]) -> Vec<Vec<Id>> {
     if ids.is_empty() {
         return vec![Vec::new()];
@@ -77,7 +79,7 @@ fn orders_of(ids: &[Id]) -> Vec<Vec<Id>> {
     ids.iter().flat_map(with_first).collect()
 }
 
-/// What a server is apart from all names: its own and those that it knows.
+/// Returns the part of a server's state that contains no server ids.
 fn nameless(server: &Server) -> (u8, u8, u8, Log) {
     let role = match server.role {
         Role::Follower => 0,
@@ -87,7 +89,7 @@ fn nameless(server: &Server) -> (u8, u8, u8, Log) {
     (role, server.term, server.commit, server.log)
 }
 
-/// Spells the state with the server `order[i]` called `i`.
+/// Encodes the state with server `order[i]` renamed to `i`.
 fn write(to: &mut Writer, bits: Bits, state: &State, order: &[Id]) {
     let mut names = [0; 8];
     (0..).zip(order).for_each(|(new, old)| names[usize::from(*old)] = new);
@@ -113,7 +115,7 @@ fn write(to: &mut Writer, bits: Bits, state: &State, order: &[Id]) {
             Role::Leader { next, matched } => {
                 to.put(2, 2);
                 for other in order.iter().filter(|other| *other != id) {
-                    // 1 to one behind the last.
+                    // nextIndex is at least 1, so store it less one.
                     to.put(next[usize::from(*other)] - 1, bits.index);
                     to.put(matched[usize::from(*other)], bits.index);
                 }
@@ -215,7 +217,7 @@ fn read_server(from: &mut Reader, bits: Bits, servers: u8, id: Id) -> Server {
             refused: Set(from.take(u32::from(servers))),
         },
         _ => {
-            // As it was when it came to lead: of itself it reads nothing.
+            // A leader never reads its own nextIndex and matchIndex, so they are not encoded.
             let (mut next, mut matched) = ([1; crate::state::SERVERS], [0; crate::state::SERVERS]);
             for other in (0..servers).filter(|other| *other != id) {
                 next[usize::from(other)] = from.take(bits.index) + 1;
@@ -259,11 +261,11 @@ fn read_message(from: &mut Reader, bits: Bits) -> Message {
     }
 }
 
-/// Bits, the first at the low end of the first byte.
+/// Writes bits, starting at the low end of each byte.
 #[derive(Default)]
 struct Writer {
     bytes: Vec<u8>,
-    /// The last bits, not yet a byte.
+    /// The pending bits that do not fill a byte yet.
     rest: u32,
     len: u32,
 }
@@ -314,7 +316,7 @@ mod tests {
     use super::*;
     use crate::{Setup, apply, gestures};
 
-    /// A walk through the states that always takes another of the gestures that there are.
+    /// Visits the states of several walks, each with different choices of steps.
     fn walk(setup: &Setup, steps: usize, mut look: impl FnMut(&State)) {
         for start in 0..40usize {
             let mut state = State::new();
@@ -331,7 +333,7 @@ mod tests {
         }
     }
 
-    /// Other names for the servers: the one that is called `i` is called `order[i]`.
+    /// Returns the state with its servers permuted by `order`.
     fn renamed(state: &State, setup: &Setup, order: &[Id]) -> State {
         let packer = Packer::new(&Setup { reduced: false, ..*setup });
         let mut writer = Writer::default();

@@ -1,4 +1,4 @@
-//! The five properties of Figure 3, as far as one moment shows them.
+//! Checks the five safety properties of Figure 3.
 
 use crate::state::{Id, Server, State};
 
@@ -26,7 +26,7 @@ impl Property {
         Property::StateMachineSafety,
     ];
 
-    /// Its name in the paper.
+    /// The property's name in the paper.
     pub fn name(self) -> &'static str {
         match self {
             Property::ElectionSafety => "Election Safety",
@@ -64,20 +64,19 @@ impl Properties {
         Property::ALL.into_iter().filter(move |property| self.has(*property))
     }
 
-    /// Those that are in both.
+    /// Returns the intersection.
     pub fn and(self, other: Properties) -> Properties {
         Properties(self.0 & other.0)
     }
 
-    /// Those that are not in `other`.
+    /// Returns the difference.
     pub fn without(self, other: Properties) -> Properties {
         Properties(self.0 & !other.0)
     }
 }
 
-/// The properties that the state shows to be violated, given what it remembers of the past. Two are about a
-/// step, not a state: Leader Append-Only (see [`overwritten`]), and State Machine Safety, which is violated where
-/// commitIndex passes another entry than the one that is remembered.
+/// Returns the properties that a state and its recorded history violate. Two others are checked during a
+/// step: Leader Append-Only by [`overwritten`], and State Machine Safety when commitIndex advances.
 pub fn violated(state: &State, servers: u8) -> Properties {
     let logs = &state.servers[..usize::from(servers)];
     let mut violated = Properties::default();
@@ -93,20 +92,20 @@ pub fn violated(state: &State, servers: u8) -> Properties {
     violated
 }
 
-/// Log Matching of two logs: up to the last index where the terms agree, everything has to.
+/// Checks Log Matching: two logs must be identical up to the last index at which their terms agree.
 fn match_each_other(one: &Server, other: &Server) -> bool {
     let pairs = || one.log.entries().iter().zip(other.log.entries());
     let common = pairs().rposition(|(one, other)| one.term == other.term).map_or(0, |place| place + 1);
     pairs().take(common).all(|(one, other)| one == other)
 }
 
-/// Whether the leader is without something that was committed in an earlier term.
+/// Whether a leader lacks an entry that was committed in an earlier term.
 fn lacks_something(state: &State, leader: &Server) -> bool {
     let earlier = state.committed.iter().filter(|fact| fact.term < leader.term);
     earlier.into_iter().any(|fact| leader.log.get(fact.index) != Some(fact.entry))
 }
 
-/// Whether a server that led all the while has lost or replaced an entry.
+/// Whether a server that stayed leader during a step has lost or replaced an entry.
 pub fn overwritten(before: &State, after: &State, id: Id) -> bool {
     let (before, after) = (before.server(id), after.server(id));
     before.leads() && after.leads() && !after.log.begins_with(&before.log)

@@ -7,13 +7,13 @@ use crate::state::{
     Body, Committed, Entry, Id, Index, Log, Message, Role, SERVERS, Server, Set, State, Term,
 };
 
-/// A cluster in which something happens.
+/// A state being changed by one step, under a set of rules.
 pub struct Cluster {
     pub rules: Rules,
     /// How many servers there are.
     pub servers: u8,
     pub state: State,
-    /// What was seen to be violated since this value was made.
+    /// The properties violated so far in this step.
     pub violated: Properties,
 }
 
@@ -37,8 +37,7 @@ impl Cluster {
         2 * count > self.servers
     }
 
-    /// Candidates (§5.2): "On conversion to candidate, start election". The requests leave one by one, as
-    /// gestures of their own.
+    /// Candidates (§5.2): "On conversion to candidate, start election". Each vote request is a separate step.
     pub fn time_out(&mut self, id: Id) {
         let server = self.server(id);
         server.term += 1;
@@ -49,7 +48,8 @@ impl Cluster {
         self.judge();
     }
 
-    /// A crash and the restart: what is volatile is lost, and what is on disk where its rule is off (D3.8).
+    /// Crashes and restarts a server. It loses its volatile state, and any persistent state whose rule is off
+    /// (dissertation §3.8).
     pub fn restart(&mut self, id: Id) {
         let (term, vote, log) = (
             self.on(Rule::TermSurvivesCrash),
@@ -62,7 +62,7 @@ impl Cluster {
         if !term {
             server.term = 0;
         }
-        // A vote is one of its term: in term 0 nobody has asked for one.
+        // A vote belongs to its term, so losing the term loses the vote too.
         if !vote || !term {
             server.voted_for = None;
         }
@@ -99,7 +99,7 @@ impl Cluster {
     pub fn append_entries(&mut self, leader: Id, follower: Id, heartbeat: bool) -> Option<Message> {
         let server = self.server(leader);
         let Role::Leader { next, .. } = server.role else { return None };
-        // A leader's log is never shorter than that, unless something was overwritten in it.
+        // nextIndex exceeds the log only if the leader's entries were overwritten.
         let prev_index = (next[usize::from(follower)] - 1).min(server.log.last());
         let entries = if heartbeat { Log::default() } else { server.log.after(prev_index) };
         let prev_term = server.log.term_at(prev_index);
@@ -107,7 +107,7 @@ impl Cluster {
         Some(Message { from: leader, to: follower, term: server.term, body })
     }
 
-    /// A message arrives. A request is answered.
+    /// Delivers a message, and returns the reply if it is a request.
     pub fn receive(&mut self, message: &Message) -> Option<Message> {
         let before = self.state.clone();
         let id = message.to;
@@ -120,7 +120,7 @@ impl Cluster {
                 self.count(id, message.from, asked, granted);
                 None
             }
-            // The figure has no rule for a leader that receives what another one of its term sends.
+            // Figure 2 has no rule for AppendEntries from a second leader of the same term.
             Body::AppendEntries { .. } if self.is_not_for_a_leader(id, message.term) => None,
             Body::AppendEntries { prev_index, prev_term, entries, leader_commit } => {
                 let up_to = self.append(id, message.term, (prev_index, prev_term), &entries, leader_commit);
@@ -196,16 +196,16 @@ impl Cluster {
             } else if !votes.has(voter) {
                 *votes = votes.with(voter);
             } else if !once {
-                // More than a vote of every server changes nothing.
+                // Cap the count: more copies than servers make no difference.
                 *copies = (*copies + 1).min(servers);
             }
-            // Who refused and then granted has answered once.
+            // A server that refused and later granted counts as one answer.
             *refused = refused.without(*votes);
             self.lead_if_elected(id);
         }
     }
 
-    /// Whether the answer is to a request of a term that the asker has left, and therefore dropped.
+    /// Whether a reply is dropped because its request was from an earlier term.
     fn stale(&mut self, id: Id, asked: Term) -> bool {
         asked < self.server(id).term && self.on(Rule::DropStaleReplies)
     }
@@ -229,15 +229,15 @@ impl Cluster {
         }
     }
 
-    /// Whether a leader takes no notice of AppendEntries: they are of its own term, or count as such.
+    /// Whether the receiver is a leader that ignores this AppendEntries, because it counts as being of its
+    /// own term.
     fn is_not_for_a_leader(&mut self, id: Id, term: Term) -> bool {
         let counts_as_current = !self.on(Rule::RefuseStaleAppend);
         let server = self.server(id);
         server.leads() && (term == server.term || counts_as_current)
     }
 
-    /// AppendEntries RPC, receiver implementation. The answer is the last index that the request spoke of, or
-    /// nothing for a refusal.
+    /// AppendEntries RPC, receiver implementation. Returns the request's last index, or `None` for a refusal.
     fn append(
         &mut self,
         id: Id,
@@ -294,7 +294,7 @@ impl Cluster {
     fn store(&mut self, id: Id, prev_index: Index, entries: &Log) {
         let rules = self.rules;
         let log = &mut self.server(id).log;
-        // It lies behind the log only where that is not checked: then the entries go to the end.
+        // prevLogIndex exceeds the log only if its check is off. The entries are then appended at the end.
         let prev_index = prev_index.min(log.last());
         let conflicts =
             |(index, entry): (Index, &Entry)| log.get(index).is_some_and(|old| old.term != entry.term);
@@ -334,7 +334,8 @@ impl Cluster {
                 *next = (*next).max(*matched + 1).min(last + 1);
                 self.commit_what_is_stored(id);
             }
-            // Refused for the log: for a term it is refused in a later one.
+            // A refusal in the request's own term means a log mismatch. A stale request would be refused with
+            // a later term.
             None if answer.term == asked => *next = (*next - 1).max(*matched + 1).min(*next),
             None => {}
         }
@@ -356,7 +357,7 @@ impl Cluster {
         }
     }
 
-    /// commitIndex rises, and what it passes is committed: the past remembers it with the server's term.
+    /// Advances commitIndex, and records each newly committed entry in the history with the server's term.
     fn commit(&mut self, id: Id, to: Index) {
         let Server { term, log, commit, .. } = *self.server(id);
         for index in commit + 1..=to {
@@ -364,7 +365,7 @@ impl Cluster {
             let facts = &mut self.state.committed;
             match facts.iter_mut().find(|fact| fact.index == index) {
                 Some(fact) if fact.entry == entry => fact.term = fact.term.min(term),
-                // The first one stands: which of the two is committed nobody can say.
+                // A different entry was committed here before. The history keeps the first.
                 Some(_) => self.violated = self.violated.with(Property::StateMachineSafety),
                 None => facts.push(Committed { index, entry, term }),
             }

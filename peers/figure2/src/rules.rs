@@ -57,7 +57,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// All of them, in the order of Figure 2.
+    /// All rules, in the order of Figure 2.
     pub const ALL: [Rule; 25] = [
         Rule::StepDownOnHigherTerm,
         Rule::DropStaleReplies,
@@ -86,7 +86,7 @@ impl Rule {
         Rule::CountVotesOnce,
     ];
 
-    /// The rule's name, as other programs spell it.
+    /// The rule's name, as Wavetank spells it.
     pub fn name(self) -> &'static str {
         match self {
             Rule::StepDownOnHigherTerm => "stepDownOnHigherTerm",

@@ -1,4 +1,4 @@
-//! Breadth first: all states that one gesture reaches, then two, so that what is found first takes the fewest.
+//! Breadth-first search over the states, so each violation is found by a shortest run.
 
 use crate::gesture::{Gesture, apply, gestures};
 use crate::pack::Packer;
@@ -7,12 +7,12 @@ use crate::rules::Rules;
 use crate::state::{ENTRIES, SERVERS, State, TERMS};
 use crate::store::{Place, Put, Store};
 
-/// How far a run may go.
+/// Limits that keep the state space finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
     /// No server times out into a term above this one; 1 to 7.
     pub terms: u8,
-    /// No leader takes a command behind this index; up to 6.
+    /// The highest index at which a leader accepts a command; up to 6.
     pub entries: u8,
     /// Restarts in a run; up to 15.
     pub restarts: u8,
@@ -26,16 +26,16 @@ impl Default for Bounds {
     }
 }
 
-/// When a search has what it looks for.
+/// The violations after which a search stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted {
     /// As soon as one of these properties is violated.
     AnyOf(Properties),
-    /// When each of them was violated.
+    /// Once each of these properties has been violated.
     AllOf(Properties),
 }
 
-/// A search.
+/// The parameters of a search.
 #[derive(Clone, Copy, Debug)]
 pub struct Setup {
     /// How many servers there are; 1 to 5.
@@ -43,14 +43,14 @@ pub struct Setup {
     pub rules: Rules,
     pub bounds: Bounds,
     pub wanted: Wanted,
-    /// The most gestures of a run.
+    /// The maximum number of steps in a run.
     pub depth_max: u32,
-    /// The most states that are kept.
+    /// The maximum number of stored states.
     pub states_max: u64,
-    /// The most bytes that they may take.
+    /// The memory limit for the stored states.
     pub bytes_max: u64,
-    /// Whether states are one that differ only in the servers' names, or in what can no longer matter. It finds
-    /// the same with fewer states.
+    /// Whether to merge states that differ only in server ids or in irrelevant history. The results are the
+    /// same, with fewer states.
     pub reduced: bool,
 }
 
@@ -72,7 +72,7 @@ impl Default for Setup {
 /// Why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It has what it looked for.
+    /// The goal was reached.
     Found,
     /// There are no more states.
     Exhausted,
@@ -87,17 +87,17 @@ pub enum End {
 /// What a search found.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// For each property that was violated a run of the fewest gestures; the last one violates it.
+    /// A shortest run for each violated property. Its last step causes the violation.
     pub violations: Vec<(Property, Vec<Gesture>)>,
     pub end: End,
     /// How many states were kept.
     pub states: u64,
-    /// Runs of so many gestures were all looked at.
+    /// All runs of up to this many steps were explored.
     pub depth: u32,
 }
 
 impl Outcome {
-    /// The fewest gestures that violate a property, if it was violated.
+    /// Returns the length of the shortest run that violates a property.
     pub fn fewest(&self, property: Property) -> Option<usize> {
         self.run(property).map(<[Gesture]>::len)
     }
@@ -108,7 +108,7 @@ impl Outcome {
     }
 }
 
-/// Searches, or says which bound is beyond what this program can do.
+/// Runs a search. Fails if a bound exceeds this program's limits.
 pub fn search(setup: &Setup) -> Result<Outcome, String> {
     let Bounds { terms, entries, restarts, held } = setup.bounds;
     let within = |what: &str, value: u8, least: u8, most: usize| {
@@ -127,9 +127,9 @@ struct Search<'a> {
     setup: &'a Setup,
     packer: Packer,
     store: Store,
-    /// Properties, and the state from which one gesture violates it.
+    /// Each violated property, with the state just before the violation.
     violations: Vec<(Property, Place)>,
-    /// Those that were not yet violated.
+    /// The wanted properties that have not been violated yet.
     missing: Properties,
 }
 
@@ -172,7 +172,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Goes on from all states of one depth: those from one place to before another.
+    /// Expands all states of one depth, which lie at the offsets `from..to`.
     fn layer(&mut self, from: Place, to: Place) -> Option<End> {
         let mut place = from;
         while place < to {
@@ -197,7 +197,7 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Keeps a state, unless it is known; says if there is no room.
+    /// Stores a state unless it is known. Returns a reason to stop if a limit is reached.
     fn keep(&mut self, state: &State, parent: Place) -> Option<End> {
         match self.store.put(self.packer.pack(state), parent) {
             Put::Known => None,
@@ -206,8 +206,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The run to a state and on to the violation. The states of a search have lost the servers' names, so it
-    /// is made anew, by the gestures whose states are spelled alike.
+    /// Reconstructs the run to a violation. Stored states have permuted server ids, so this replays from the
+    /// start, choosing the steps whose encodings match.
     fn way(&self, property: Property, last: Place) -> Vec<Gesture> {
         let mut places = vec![last];
         while let Some(&place) = places.last().filter(|place| **place != 0) {

@@ -1,12 +1,12 @@
-//! What there is at one moment: the servers' variables (Figure 2, "State"), the messages that are held, and
-//! as much of the past as the properties of Figure 3 need.
+//! The model's state: the servers' variables (Figure 2), the held messages, and the history that the
+//! properties of Figure 3 need.
 
 /// Bounds of the arrays below; a search's own bounds are at most these.
 pub const SERVERS: usize = 5;
 pub const TERMS: usize = 7;
 pub const ENTRIES: usize = 6;
 
-/// A server, counted from 0. In sentences S1 is the first.
+/// A server's id, counted from 0. Server 0 is printed as S1.
 pub type Id = u8;
 /// A term. 0 is before the first election.
 pub type Term = u8;
@@ -39,20 +39,19 @@ impl Set {
     }
 }
 
-/// A command in a log, by its name: no leader takes two commands at one index in one term. Servers see only the
-/// term.
+/// A log entry. Its fields identify the command uniquely, but servers see only the term.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Entry {
-    /// The term in which a leader took it.
+    /// The term in which a leader accepted the command.
     pub term: Term,
-    /// The index at which the leader took it. It stands elsewhere only where `prevLogIndex` was not checked.
+    /// The index at which the leader accepted it. It can end up elsewhere only if `prevLogIndex` is not
+    /// checked.
     pub index: Index,
-    /// Which of that term's leaders took it, in the order in which they came to lead. With all rules on there
-    /// is only the first, 0.
+    /// Which of the term's leaders accepted it, in order of election. Always 0 with all rules on.
     pub leader: u8,
 }
 
-/// A log, or the entries of a message. Behind `len` all entries are zero, so equal logs are equal values.
+/// A log, or the entries of a message. Slots after `len` are zero, so equal logs compare equal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Log {
     len: u8,
@@ -83,7 +82,7 @@ impl Log {
         self.len += 1;
     }
 
-    /// Puts another entry in the place of one that is there.
+    /// Overwrites an existing entry.
     pub fn replace(&mut self, index: Index, entry: Entry) {
         self.entries[usize::from(index) - 1] = entry;
     }
@@ -96,25 +95,25 @@ impl Log {
         }
     }
 
-    /// The entries behind `index`.
+    /// Returns the entries after `index`.
     pub fn after(&self, index: Index) -> Log {
         let mut rest = Log::default();
         self.entries().iter().skip(usize::from(index)).for_each(|entry| rest.push(*entry));
         rest
     }
 
-    /// Whether the log goes on where `other` ends.
+    /// Whether `other` is a prefix of this log.
     pub fn begins_with(&self, other: &Log) -> bool {
         self.entries().starts_with(other.entries())
     }
 }
 
-/// What a server is, with the variables that it has only as that.
+/// A server's role, with the variables that belong to that role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Follower,
     Candidate {
-        /// Whose votes have arrived, its own among them.
+        /// The servers that have granted their vote, including the candidate.
         votes: Set,
         /// Votes that arrived again and were counted again (only without `countVotesOnce`).
         copies: u8,
@@ -185,21 +184,21 @@ pub enum Body {
     Appended {
         /// The term of the request.
         asked: Term,
-        /// The last index that the request spoke of, prevLogIndex + its entries; `None` is a refusal.
+        /// On success, prevLogIndex plus the number of entries. `None` is a refusal.
         up_to: Option<Index>,
     },
 }
 
-/// That a server's commitIndex reached an entry, before any other at this index.
+/// The first entry that any server committed at an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Committed {
     pub index: Index,
     pub entry: Entry,
-    /// The lowest term of a server when its commitIndex reached it.
+    /// The lowest term in which a server committed the entry.
     pub term: Term,
 }
 
-/// The servers that led in one term, in the order in which each came to lead first.
+/// The leaders of one term, in order of election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Leaders {
     len: u8,
@@ -227,15 +226,15 @@ impl Leaders {
 /// A state of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct State {
-    /// As many as take part; the others remain as they were.
+    /// The servers. Slots beyond the cluster's size are unused.
     pub servers: [Server; SERVERS],
-    /// Messages under way, in ascending order.
+    /// The delayed messages, sorted.
     pub held: Vec<Message>,
     /// How many restarts there were.
     pub restarts: u8,
-    /// The past: who led, by term.
+    /// The history of leaders, indexed by term.
     pub leaders: [Leaders; TERMS + 1],
-    /// The past: what was committed, in ascending order.
+    /// The history of committed entries, sorted.
     pub committed: Vec<Committed>,
 }
 

@@ -1,26 +1,26 @@
-//! The states that a search has found, each once, in the order in which it found them.
+//! The set of visited states, in the order of their discovery.
 
-/// A place in the store. Places ascend in the order of finding.
+/// The position of a stored state. Later states have higher offsets.
 pub type Place = u32;
 
-/// A chunk's size is a power of two, so a place is its number and the offset in it.
+/// The size of a chunk. It is a power of two, so an offset splits into a chunk number and a position.
 const CHUNK: usize = 1 << 24;
-/// So many chunks have places.
+/// The number of chunks that an offset can address.
 const CHUNKS: usize = 1 << 8;
-/// A record begins with its length and the place of the state from which it was reached.
+/// The size of a record's header: its length, and the offset of its parent state.
 const HEAD: usize = 5;
 const EMPTY: Place = Place::MAX;
 
-/// What became of a state that was put in.
+/// The result of inserting a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Put {
     New,
     Known,
-    /// There is no room for it.
+    /// The memory limit is reached.
     Full,
 }
 
-/// Records of bytes in large chunks, and a hash table of their places.
+/// Encoded states in large chunks, with a hash table of their offsets.
 pub struct Store {
     chunks: Vec<Vec<u8>>,
     table: Vec<Place>,
@@ -30,12 +30,12 @@ pub struct Store {
 }
 
 impl Store {
-    /// A store that takes about that much memory at most.
+    /// Creates a store that uses about `bytes_max` of memory at most.
     pub fn new(bytes_max: u64) -> Store {
         Store { chunks: vec![Vec::new()], table: vec![EMPTY; 1 << 12], len: 0, bytes_max }
     }
 
-    /// Puts a state in, unless it is there.
+    /// Inserts a state, unless it is present.
     pub fn put(&mut self, bytes: &[u8], parent: Place) -> Put {
         let mut slot = self.slot(bytes);
         if self.table[slot] != EMPTY {
@@ -54,25 +54,25 @@ impl Store {
         Put::New
     }
 
-    /// The state at a place.
+    /// Returns the encoded state at an offset.
     pub fn bytes(&self, place: Place) -> &[u8] {
         let (record, len) = self.record(place);
         &record[HEAD..HEAD + len]
     }
 
-    /// The place of the state from which this one was reached; the first state is its own.
+    /// Returns the offset of a state's parent. The initial state is its own parent.
     pub fn parent(&self, place: Place) -> Place {
         let (record, _) = self.record(place);
         Place::from_le_bytes([record[1], record[2], record[3], record[4]])
     }
 
-    /// The place of the state that is put in next.
+    /// Returns the offset that the next inserted state will get.
     pub fn end(&self) -> Place {
         let chunk = self.chunks.len() - 1;
         next_place(chunk, self.chunks[chunk].len())
     }
 
-    /// The place of the next state; that of the last gives [`Store::end`].
+    /// Returns the offset of the following state, or [`Store::end`] after the last.
     pub fn next(&self, place: Place) -> Place {
         let (chunk, offset) = (place as usize / CHUNK, place as usize % CHUNK);
         next_place(chunk, offset + HEAD + self.record(place).1)
@@ -109,7 +109,7 @@ impl Store {
         Some(place)
     }
 
-    /// Doubles the table, if both may stand beside each other.
+    /// Doubles the hash table, if the old and the new one fit in memory together.
     fn grow(&mut self) -> bool {
         let size = 2 * self.table.len();
         if self.memory() + (size * size_of::<Place>()) as u64 > self.bytes_max {
@@ -125,20 +125,20 @@ impl Store {
         true
     }
 
-    /// The bytes that it takes.
+    /// Returns the memory in use, in bytes.
     fn memory(&self) -> u64 {
         (self.chunks.len() * CHUNK + self.table.len() * size_of::<Place>()) as u64
     }
 }
 
-/// The place of a record that follows one that ends at `offset` of a chunk: in the next chunk, if the longest
-/// record might not fit.
+/// Returns where the record after `offset` starts. It moves to the next chunk if the longest record might not
+/// fit.
 fn next_place(chunk: usize, offset: usize) -> Place {
     let fits = offset + HEAD + usize::from(u8::MAX) <= CHUNK;
     (if fits { chunk * CHUNK + offset } else { (chunk + 1) * CHUNK }) as Place
 }
 
-/// Eight bytes at a time, multiplied and folded.
+/// Hashes eight bytes at a time, by multiplying and folding.
 fn hash(bytes: &[u8]) -> u64 {
     let fold = |value: u64| {
         let product = u128::from(value) * 0x9e37_79b9_7f4a_7c15;

@@ -1,4 +1,4 @@
-//! What the search finds, and that it may leave out what it leaves out.
+//! Tests the violations that the search finds, and that its reductions change no result.
 
 use figure2::{
     Bounds, End, Gesture, Passage, Properties, Property, Role, Rule, Rules, Setup, State, Wanted, apply,
@@ -11,7 +11,7 @@ fn is_long() -> bool {
     std::env::var_os("WAVETANK_LONG").is_some()
 }
 
-/// Three servers, the usual bounds, all properties, and so many gestures at most.
+/// Configures a search for all properties, with three servers, the default bounds and these rules off.
 fn without(rules: &[Rule], depth_max: u32) -> Setup {
     Setup {
         rules: Rules::without(rules),
@@ -21,10 +21,10 @@ fn without(rules: &[Rule], depth_max: u32) -> Setup {
     }
 }
 
-/// Small enough that all states are found soon.
+/// Bounds small enough for a quick exhaustive search.
 const SMALL: Bounds = Bounds { terms: 2, entries: 2, restarts: 1, held: 1 };
 
-/// The fewest gestures to each violation, in the order of Figure 3.
+/// Returns the fewest steps to each violation, in the order of Figure 3.
 fn depths(setup: &Setup) -> Vec<(Property, usize)> {
     let outcome = search(setup).expect("the setup is within the bounds");
     let mut depths: Vec<_> =
@@ -35,7 +35,7 @@ fn depths(setup: &Setup) -> Vec<(Property, usize)> {
 
 #[test]
 fn a_rule_that_is_off_violates_these_properties_in_so_many_gestures() {
-    // Up to eight gestures, and further violations may take more.
+    // The search stops at eight steps. Other violations may need more.
     let cases: [(Rule, &[(Property, usize)]); 16] = [
         (
             Rule::StepDownOnHigherTerm,
@@ -98,7 +98,7 @@ fn what_is_taken_for_one_state_changes_no_answer() {
         let plain = Setup { reduced: false, ..setup };
         assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
     }
-    // To the end, where everything that was forgotten would be missed.
+    // Search exhaustively, so that an unsound reduction would show.
     let bounds = Bounds { restarts: 0, entries: 1, ..SMALL };
     for rules in [&[][..], &[Rule::VoteKeptWithinTerm], &[Rule::LogUpToDate, Rule::CommitOnlyCurrentTerm]] {
         let setup = Setup { bounds, ..without(rules, u32::MAX) };
@@ -157,14 +157,14 @@ fn refusals_lead_a_leader_back_one_by_one_and_a_restart_forgets_what_is_volatile
     let heartbeat = Gesture::Heartbeat { leader: 1, follower: 2, passage };
     assert_eq!(of_s3(&does(heartbeat)), Some((2, 0)));
     assert_eq!(of_s3(&does(heartbeat)), Some((1, 0)));
-    // Nothing stands before the first entry, so this one succeeds.
+    // The first entry has no predecessor to check, so this heartbeat succeeds.
     assert_eq!(of_s3(&does(heartbeat)), Some((1, 0)));
     let state = does(Gesture::Append { leader: 1, follower: 2, passage });
     assert_eq!(of_s3(&state), Some((3, 2)));
     assert_eq!(state.server(2).log, state.server(1).log);
-    // A majority has them, but they are of an older term.
+    // A majority has the entries, but they are from an older term.
     assert_eq!(state.server(1).commit, 0);
-    // A heartbeat although something waits: it says that S3 has the first two.
+    // A heartbeat sent while an entry is pending confirms only the first two.
     does(Gesture::Request(1));
     assert_eq!(of_s3(&does(heartbeat)), Some((3, 2)));
 }
@@ -178,7 +178,7 @@ fn copies_of_a_vote_elect_only_where_one_vote_is_no_majority() {
         ..without(&[Rule::CountVotesOnce], 10)
     };
     assert_eq!(depths(&setup), []);
-    // Of five: one candidate with one voter's vote and its copy, and the other with two voters' votes.
+    // With five servers, one candidate wins by a duplicated vote, and the other by two real ones.
     assert_eq!(depths(&Setup { servers: 5, ..setup }), [(ElectionSafety, 7)]);
 }
 

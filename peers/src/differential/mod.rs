@@ -1,23 +1,24 @@
-//! The same schedule on both cores, and after each round a comparison: terms, leaders, logs, commits and
-//! what was applied, on every server.
+//! Differential testing against raft-rs. Both implementations run the same schedule, and every server's term,
+//! leadership, log, commit index and applied commands are compared after each round.
 //!
-//! Half of the seeds are plain Figure 2. In the other half both sides have PreVote, CheckQuorum and votes
-//! withheld from candidates while a leader is heard (raft-rs has the last of these with check_quorum).
-//! Transfers of leadership are in both.
+//! Half of the seeds use plain Figure 2. The others add PreVote, CheckQuorum and leader stickiness. All
+//! include leadership transfers.
 //!
-//! Where the protocols differ by right, the schedule keeps clear of it or the network loses it, each time
-//! with a comment that says so:
+//! Where the implementations may legitimately differ, the schedule avoids the case or the network drops the
+//! message. A comment marks each such place:
 //!
-//! - `schedule.rs`: links that are up in one direction; late PreVotes; when entries may be taken out of
-//!   messages.
-//! - `network.rs`: who hears of what first; proposals to followers; PreVotes about the receiver's own term.
-//! - `ours.rs`: answers that raft-rs does not give; for how long votes are withheld.
-//! - `theirs.rs`: commits that are told at once, told by votes, or kept over restarts.
+//! - `schedule.rs`: one-way links, late PreVotes, and when entries may be stripped from messages.
+//! - `network.rs`: delivery order, proposals to followers, and PreVotes for the receiver's own term.
+//! - `wavetank_cluster.rs`: replies that raft-rs does not send, and how long votes are withheld.
+//! - `raft_rs_cluster.rs`: commit indexes that are broadcast at once, carried by votes, or persisted.
 //!
-//! What is not compared: for whom a server has voted (raft-rs refuses its vote to anyone while it knows a
-//! leader of that term, Figure 2 only if it has voted, and either way that leader stays the only one);
-//! whether a loser is still a candidate (raft-rs gives up at a majority of refusals); changes of the
-//! configuration (ours hold from the log on, raft-rs's when applied), snapshots and reads.
+//! These are not compared:
+//!
+//! - votedFor. raft-rs refuses all votes once it knows the term's leader, and Figure 2 only after voting.
+//!   Both are safe.
+//! - Whether a loser is still a candidate. raft-rs gives up after a majority of refusals.
+//! - Membership changes, which take effect on append here and on apply in raft-rs.
+//! - Snapshots and reads.
 
 mod network;
 mod ours;
@@ -33,9 +34,9 @@ use std::time::Instant;
 use theirs::{Settings, Theirs};
 use wavetank::raft::{Backtracking, Options, Rule, Rules};
 
-/// Seeds, unless told otherwise.
+/// The default number of seeds.
 pub const SEEDS: u64 = 5_000;
-/// Rounds of each seed, before everything is repaired.
+/// The number of rounds per seed, before all faults are healed.
 const ROUNDS: u64 = 40;
 /// How many differences are looked for when a rule is switched off.
 const WANTED: usize = 5;
@@ -59,7 +60,7 @@ const TELLING: [Rule; 15] = [
     Rule::CheckQuorum,
 ];
 
-/// What the seeds have brought about, to show that they are worth something.
+/// Counts what the schedules exercised, to show that the comparison is not vacuous.
 #[derive(Default)]
 struct Tally {
     rounds: u64,
@@ -67,7 +68,7 @@ struct Tally {
     committed: u64,
 }
 
-/// Compares, then shows that the comparison can fail. Whether all is well.
+/// Runs the comparison, and then checks that it detects disabled rules. Returns whether both passed.
 pub fn run(seeds: u64) -> bool {
     let start = Instant::now();
     let mut tally = Tally::default();
@@ -104,15 +105,15 @@ struct Pair {
 impl Pair {
     fn new(rules: Rules, dice: &mut Dice) -> Pair {
         let servers = [3, 4, MOST][dice.below(3)];
-        // The most entries in a message of ours, and bytes of entries in one of theirs. Ours may not be
-        // less than what one round proposes: we repeat what is not answered, and raft-rs goes on.
+        // Our limit on entries per message, and raft-rs's on bytes. Ours must cover a round's proposals,
+        // since we resend unacknowledged entries while raft-rs sends the next ones.
         let (max_entries, max_bytes) = [(1, 0), (3, 0), (64, 1 << 20)][dice.below(3)];
         let guarded = dice.percent(50);
         let limits =
             Limits { servers, commands: max_entries.min(3) as usize, single: max_entries == 1, guarded };
         let backtracking = [Backtracking::StepByOne, Backtracking::ConflictHints][dice.below(2)];
-        // Answers to messages out of which entries were taken (`Passes::Old`) tell a pipelining leader of
-        // ours again and again that it has found the place.
+        // Turn pipelining off if entries may be stripped (`Passes::Old`): each reply would tell our leader
+        // anew that it has found the matching index.
         let window = if limits.single { 0 } else { [0, 256][dice.below(2)] };
         let (pre_vote, check_quorum, stickiness) = (guarded, guarded, guarded);
         let plain = Options { noop: true, backtracking, max_entries, window, ..Options::default() };
@@ -127,13 +128,13 @@ impl Pair {
         (0..self.servers).filter(|&slot| self.theirs.side.leads(slot)).collect()
     }
 
-    /// Whether everyone is in the term of the one who leads.
+    /// Whether every server is in the leader's term.
     fn is_led(&self) -> bool {
         let terms = (0..self.servers).map(|slot| self.theirs.side.term(slot));
         self.leaders().len() == 1 && terms.clone().max() == terms.min()
     }
 
-    /// The round on both sides, and how they differ after it.
+    /// Runs a round on both implementations. The error describes how they differ afterwards.
     fn round(&mut self, round: &Round) -> Result<(), String> {
         self.ours.round(round)?;
         self.theirs.round(round)?;
@@ -145,10 +146,10 @@ impl Pair {
         Ok(())
     }
 
-    /// Repairs everything, and lets the cluster find a leader that commits: then all logs are the same.
+    /// Heals all faults, and elects a leader that commits, so that all logs become equal.
     fn repair(&mut self) -> Result<(), String> {
         self.round(&Round::quiet(Links::all()))?;
-        // The one of the highest term tells it to all, though its log may not let it lead.
+        // Start with the server of the highest term, which spreads that term even if it cannot win.
         let ahead = (0..self.servers).max_by_key(|&slot| self.theirs.side.term(slot));
         for slot in ahead.into_iter().chain(0..self.servers) {
             if !self.is_led() {
@@ -166,7 +167,7 @@ impl Pair {
     }
 }
 
-/// One seed. An error says where the sides differ.
+/// Runs one seed. The error describes where the implementations differ.
 fn compare(seed: u64, rules: Rules, tally: &mut Tally) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let mut pair = Pair::new(rules, dice);

@@ -1,20 +1,20 @@
-//! The network of one side: links that are up or not, and rounds that go on until nothing is under way.
+//! The network around one implementation. It runs each round until no message is in flight.
 //!
-//! Single messages cannot be compared, since the cores send different ones: raft-rs has heartbeats of
-//! their own, tells a commit at once, and probes before it streams. What a round comes to can be.
+//! Only the results of rounds are comparable, not single messages: raft-rs has separate heartbeats,
+//! broadcasts commits at once, and probes before it streams.
 
 use super::schedule::{Happening, MOST, Passes, Round};
 use super::side::{Event, Kind, Route, Side, Slot};
 use std::collections::VecDeque;
 
-/// More deliveries than any round needs: then something goes on for ever.
+/// A round with more deliveries than this is taken to be in an endless loop.
 const RESTLESS: usize = 20_000;
 
 pub struct Network<S: Side> {
     pub side: S,
     servers: Slot,
     queue: VecDeque<S::Message>,
-    /// Votes that were slow, for the beginning of the next round.
+    /// Delayed vote messages, delivered at the start of the next round.
     held: Vec<S::Message>,
     out: Vec<S::Message>,
 }
@@ -24,8 +24,8 @@ impl<S: Side> Network<S> {
         Network { side, servers, queue: VecDeque::new(), held: Vec::new(), out: Vec::new() }
     }
 
-    /// A round: late votes, and everyone up to date over the links; then what happens, over fewer of them
-    /// perhaps.
+    /// Runs a round: delivers delayed votes, brings followers up to date, and then applies the round's
+    /// events.
     pub fn round(&mut self, round: &Round) -> Result<(), String> {
         let before = round.before();
         self.queue.extend(self.held.drain(..));
@@ -44,10 +44,11 @@ impl<S: Side> Network<S> {
         if round.passes == Passes::Everything { self.synchronise(round) } else { Ok(()) }
     }
 
-    /// Every leader beats until all that it reaches have its log and know its commit. Twice: a beat
-    /// brings the entries, and the next the commit that follows from them. The latest term goes first, and
-    /// one after the other: our heartbeats carry entries at once, raft-rs's only after an answer, and a
-    /// leader can be deposed in between. So one that can be deposed is told first.
+    /// Sends heartbeats until every reachable follower has its leader's log and commit index. That takes two
+    /// passes: one for the entries, and one for the commit.
+    ///
+    /// Leaders go one at a time, latest term first, so that stale leaders are deposed before they send.
+    /// Otherwise the results would differ, since our heartbeats carry entries and raft-rs's do not.
     fn synchronise(&mut self, passes: &Round) -> Result<(), String> {
         for _ in 0..2 {
             let mut slots: Vec<Slot> = (0..self.servers).collect();
@@ -73,9 +74,9 @@ impl<S: Side> Network<S> {
 
     fn happen(&mut self, happening: &Happening) {
         let needs = match happening.event {
-            // Asked for these, a follower of ours says who leads, and one of theirs passes it on.
+            // Only leaders get these: our follower would redirect them, while raft-rs's would forward them.
             Event::Propose(_) | Event::Transfer(_) => Some(true),
-            // A leader hears itself.
+            // A leader never loses contact with itself.
             Event::Silence => Some(false),
             _ => None,
         };
@@ -86,7 +87,7 @@ impl<S: Side> Network<S> {
         self.queue.extend(self.out.drain(..));
     }
 
-    /// Of several candidates at once, whose request arrives where first is up to the schedule.
+    /// Orders the requests of simultaneous candidates as the schedule says.
     fn mix(&mut self, round: &Round) {
         let order = |message: &S::Message| {
             let route = S::route(message);
@@ -98,8 +99,8 @@ impl<S: Side> Network<S> {
         self.queue.make_contiguous().sort_by_key(order);
     }
 
-    /// Asked about the very term that it is in, a server of raft-rs may say yes, and one of ours says no
-    /// and names the term: both are safe. The question gets lost.
+    /// Whether this is a PreVote for the receiver's current term. raft-rs may grant it and we refuse it. Both
+    /// are safe, so it is dropped.
     fn is_doubtful(&self, route: Route) -> bool {
         route.about == Some(self.side.term(route.to))
     }

@@ -1,4 +1,4 @@
-//! Our side.
+//! A cluster of Wavetank nodes, for the differential test.
 
 use super::side::{Event, Kind, Route, Seen, Side, Slot, View};
 use wavetank::raft::{
@@ -41,7 +41,7 @@ impl Ours {
         Ours { servers: (0..servers).map(server).collect(), options, rules }
     }
 
-    /// One step, and what it wants done, until nothing is left to do.
+    /// Steps a node, and carries out its effects until none is left.
     fn step(&mut self, slot: Slot, input: Input, out: &mut Vec<Message>) {
         let Server { node, disk, applied } = &mut self.servers[slot];
         let mut effects = Vec::new();
@@ -66,8 +66,8 @@ impl Ours {
         }
     }
 
-    /// Both withhold their vote while they hear from a leader. With a later term raft-rs forgets that it
-    /// heard one; ours lets the time pass, since that leader's lease may count on it. Here it passes.
+    /// Ends leader stickiness after a term change, as raft-rs does. Our node would wait for its timer, since
+    /// the old leader's lease may depend on it.
     fn forget_old_leader(&mut self, slot: Slot, out: &mut Vec<Message>) {
         let node = &self.servers[slot].node;
         if node.hears_leader() && node.leader().is_none() {
@@ -82,10 +82,10 @@ impl Ours {
     }
 }
 
-/// Whether raft-rs would have sent this, too. Figure 2 answers a request of an older term, and whoever
-/// asked learns the term; raft-rs does so with pre_vote or check_quorum, and then not for votes. And where
-/// ours says no to a candidate because it hears from a leader, raft-rs says nothing. A network may lose
-/// any message, so here it loses those.
+/// Whether raft-rs would also send this message. Others are dropped, as any network may do.
+///
+/// raft-rs answers stale requests only with `pre_vote` or `check_quorum`, and never stale vote requests. It
+/// also stays silent where we refuse a vote because of leader stickiness.
 fn is_sent_by_both(message: &Message, options: &Options) -> bool {
     match message.body {
         Body::RequestVoteReply { asked, .. } => asked == message.term,

@@ -1,22 +1,21 @@
-//! What happens in a round, drawn from a seed.
+//! Generates the random events and link failures of each round.
 //!
-//! A round is the same for both sides, so it names nothing that only one of them has. Its links are up
-//! or down in both directions: raft-rs sends entries only to a follower whose answers it hears, and we
-//! send them with every heartbeat, so a link that is up in one direction is no link to raft-rs.
+//! Both implementations run the same round, so it uses only features that both have. Links fail in both
+//! directions: over a one-way link we would still send entries, while raft-rs waits for a reply first.
 
 use super::side::{Event, Kind, Route, Slot};
 use std::fmt;
 
-/// The most servers.
+/// The maximum number of servers.
 pub const MOST: Slot = 5;
 
-/// splitmix64: small, and good enough to choose by.
+/// The splitmix64 random number generator.
 pub struct Dice(u64);
 
 impl Dice {
     pub fn new(seed: u64) -> Dice {
         let mut dice = Dice(seed);
-        // The states of one seed must not be those of the next one, a step on.
+        // Scramble the seed, so that different seeds do not give shifted copies of one sequence.
         Dice(dice.next())
     }
 
@@ -28,23 +27,23 @@ impl Dice {
         z ^ (z >> 31)
     }
 
-    /// From 0 to below `n`.
+    /// Returns a number in `0..n`.
     pub fn below(&mut self, n: usize) -> usize {
         (self.next() % n as u64) as usize
     }
 
-    /// True in so many of a hundred cases.
+    /// Returns `true` with a probability of `chance` percent.
     pub fn percent(&mut self, chance: usize) -> bool {
         self.below(100) < chance
     }
 }
 
-/// Which links are up, by both ends.
+/// A matrix of the links that are up.
 #[derive(Clone, Default)]
 pub struct Links([[bool; MOST]; MOST]);
 
 impl Links {
-    /// All of them.
+    /// Returns a fully connected network.
     pub fn all() -> Links {
         Links([[true; MOST]; MOST])
     }
@@ -53,7 +52,7 @@ impl Links {
         self.0[a][b]
     }
 
-    /// Only the links that satisfy this, whichever end is named first.
+    /// Keeps only the links that satisfy `keep`, symmetrically.
     fn only(&self, keep: impl Fn(Slot, Slot) -> bool) -> Links {
         let mut links = self.clone();
         for (a, row) in links.0.iter_mut().enumerate() {
@@ -64,7 +63,7 @@ impl Links {
         links
     }
 
-    /// Fewer links: one server cut off, two groups, or any.
+    /// Removes links at random: isolates a server, splits the cluster in two, or cuts arbitrary ones.
     fn fewer(&self, servers: Slot, dice: &mut Dice) -> Links {
         match dice.below(5) {
             0 | 1 => {
@@ -92,18 +91,19 @@ impl fmt::Debug for Links {
     }
 }
 
-/// What passes over the links that are up while something happens.
+/// The kinds of messages that are delivered during a round's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Passes {
     Everything,
-    /// An election, and nothing of what the new leader says.
+    /// Only election messages, and nothing from the new leader.
     Votes,
-    /// The entries, and no answer to them.
+    /// AppendEntries requests, but not their replies.
     Requests,
-    /// Everything, but the entries of the leader's own term are taken out on the way, so that it may find
-    /// old ones on a majority and must not commit them (Figure 8). Only where a message carries a single
-    /// entry, else the two sides differ in what else is in it; and never together with `Requests`, after
-    /// which raft-rs asks for the entries it has sent, and we send them again.
+    /// Everything, but entries of the leader's own term are stripped. It may then find old entries on a
+    /// majority, and must not commit them (Figure 8).
+    ///
+    /// Used only with one entry per message, since batches differ. Never combined with `Requests`, after
+    /// which raft-rs probes and we resend.
     Old,
 }
 
@@ -115,12 +115,11 @@ pub struct Limits {
     pub commands: usize,
     /// Whether messages carry a single entry.
     pub single: bool,
-    /// Whether servers ask before they stand, keep to the leader that they hear, and lead only while they
-    /// are heard: pre_vote and check_quorum.
+    /// Whether PreVote, leader stickiness and CheckQuorum are on.
     pub guarded: bool,
 }
 
-/// Something happens to a server.
+/// An event at one server.
 #[derive(Clone, Copy, Debug)]
 pub struct Happening {
     pub slot: Slot,
@@ -129,9 +128,9 @@ pub struct Happening {
 
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// The links over which late votes arrive and everyone gets up to date first.
+    /// The links that are up before the events, while delayed votes arrive and followers catch up.
     pub links: Links,
-    /// The links while it happens: some of those.
+    /// The links that are up during the events: a subset of `links`.
     pub event_links: Links,
     pub passes: Passes,
     pub happenings: Vec<Happening>,
@@ -142,7 +141,7 @@ pub struct Round {
 }
 
 impl Round {
-    /// Nothing happens.
+    /// Creates a round without events.
     pub fn quiet(links: Links) -> Round {
         Round {
             event_links: links.clone(),
@@ -154,24 +153,24 @@ impl Round {
         }
     }
 
-    /// That happens, and everything passes everywhere.
+    /// Creates a round with one event and no network faults.
     pub fn plain(slot: Slot, event: Event) -> Round {
         Round { happenings: vec![Happening { slot, event }], ..Round::quiet(Links::all()) }
     }
 
-    /// What passes before it happens.
+    /// Returns the network conditions before this round's events.
     pub fn before(&self) -> Round {
         let passes = if self.passes == Passes::Old { Passes::Old } else { Passes::Everything };
         Round { passes, ..Round::quiet(self.links.clone()) }
     }
 
-    /// The same, but over no other links than those of this server to these.
+    /// Returns this round, restricted to the links between a server and `peers`.
     pub fn between(&self, slot: Slot, peers: &[bool; MOST]) -> Round {
         let links = self.event_links.only(|a, b| (a == slot && peers[b]) || (b == slot && peers[a]));
         Round { event_links: links, ..self.clone() }
     }
 
-    /// Draws a round, for a cluster of which these lead.
+    /// Generates a random round for a cluster with these leaders.
     pub fn draw(
         limits: Limits,
         leaders: &[Slot],
@@ -251,8 +250,8 @@ impl Round {
         kind && self.event_links.up(route.from, route.to)
     }
 
-    /// Whether such a message waits for the next round. A PreVote does not: raft-rs counts a late yes for
-    /// another term than it was asked about.
+    /// Whether a message is delayed to the next round. PreVotes never are, since raft-rs would count a late
+    /// grant for the wrong term.
     pub fn delays(&self, route: Route) -> bool {
         matches!(route.kind, Kind::VoteRequest | Kind::VoteReply) && self.slow.up(route.from, route.to)
     }

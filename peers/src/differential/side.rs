@@ -1,30 +1,30 @@
-//! What both cores have to be able to do, and to show.
+//! The interface through which the differential test drives and inspects both implementations.
 
-/// A server, from 0.
+/// A server's index, from 0.
 pub type Slot = usize;
 
-/// What happens to a server, apart from messages.
+/// An input to a server other than a message.
 #[derive(Clone, Copy, Debug)]
 pub enum Event {
-    /// Its election timeout passes.
+    /// The election timer expires.
     Stand,
-    /// It is time for its heartbeats.
+    /// The heartbeat timer expires.
     Beat,
-    /// It is asked to take this command, if it leads.
+    /// A client proposes this command, if the server is a leader.
     Propose(u64),
-    /// It loses everything but its disk, and comes up again.
+    /// The server crashes and restarts, keeping only its disk.
     Restart,
-    /// The shortest election timeout has passed without word from a leader, so that it may vote again.
+    /// The minimum election timeout passes without a leader's message, so the server may vote again.
     Silence,
-    /// It looks whether a majority has answered since it looked last, if it leads.
+    /// A leader checks whether a majority has replied since its last check.
     CheckQuorum,
-    /// It hands its leadership over, if it leads.
+    /// A leader transfers its leadership to this server.
     Transfer(Slot),
-    /// It no longer tries to.
+    /// A leader abandons its transfer.
     EndTransfer,
 }
 
-/// What kind of thing a message says. A heartbeat is a kind of append.
+/// The type of a message. Heartbeats count as appends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     PreVoteRequest,
@@ -42,16 +42,16 @@ pub struct Route {
     pub from: Slot,
     pub to: Slot,
     pub kind: Kind,
-    /// Whether it carries an entry of the sender's own term.
+    /// Whether the message carries an entry of the sender's current term.
     pub fresh: bool,
     /// The term that a PreVote asks about.
     pub about: Option<u64>,
 }
 
-/// An entry: its term and its command. A leader's first entry has none.
+/// An entry's term and command. A leader's no-op has no command.
 pub type Seen = (u64, Option<u64>);
 
-/// What is compared of a server.
+/// The part of a server's state that is compared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
     pub term: u64,
@@ -63,7 +63,7 @@ pub struct View {
 }
 
 impl View {
-    /// In words, where another view of the same server differs.
+    /// Describes how `other` differs, or returns `None` if it is equal.
     pub fn difference(&self, other: &View) -> Option<String> {
         if self == other {
             return None;
@@ -81,22 +81,22 @@ impl View {
     }
 }
 
-/// A cluster on one core, without its network. Writes are durable at once.
+/// A cluster of one Raft implementation, without a network. Writes are durable at once.
 pub trait Side {
     type Message;
 
-    /// Lets something happen to a server. What it sends is appended to `out`.
+    /// Applies an event to a server, and appends the messages that it sends to `out`.
     fn happen(&mut self, slot: Slot, event: Event, out: &mut Vec<Self::Message>);
     /// Hands a message to its receiver.
     fn deliver(&mut self, message: Self::Message, out: &mut Vec<Self::Message>);
-    /// The same message without entries: what it says of the log before them, and of the commit, holds.
+    /// Strips a message's entries, keeping its previous index, previous term and commit index.
     fn without_entries(message: Self::Message) -> Self::Message;
     /// Where a message goes.
     fn route(message: &Self::Message) -> Route;
     /// A server's term.
     fn term(&self, slot: Slot) -> u64;
-    /// Whether a server leads, in its own opinion.
+    /// Whether a server considers itself leader.
     fn leads(&self, slot: Slot) -> bool;
-    /// What a server looks like.
+    /// Returns a server's state for comparison.
     fn view(&self, slot: Slot) -> View;
 }

@@ -1,4 +1,4 @@
-//! raft-rs's side.
+//! A cluster of raft-rs nodes, for the differential test.
 
 use super::side::{Event, Kind, Route, Seen, Side, Slot, View};
 use raft::eraftpb::{Entry, HardState, Message, MessageType};
@@ -15,7 +15,7 @@ pub struct Theirs {
     settings: Settings,
 }
 
-/// What is told to raft-rs.
+/// The options of raft-rs that vary between seeds.
 #[derive(Clone, Copy)]
 pub struct Settings {
     /// The most bytes of entries in one message; 0 is one entry.
@@ -30,7 +30,7 @@ fn node(slot: Slot, storage: MemStorage, settings: Settings) -> RawNode<MemStora
         max_size_per_msg: settings.max_size_per_msg,
         pre_vote: settings.guarded,
         check_quorum: settings.guarded,
-        // raft-rs may tell a commit at once. Figure 2 tells it with the next message.
+        // By default raft-rs broadcasts a commit at once. Figure 2 sends it with the next message.
         skip_bcast_commit: true,
         ..Config::default()
     };
@@ -53,7 +53,7 @@ impl Theirs {
         Theirs { servers: (0..servers).map(server).collect(), settings }
     }
 
-    /// Does what a server wants done, as raft-rs's own example does it.
+    /// Processes a node's `Ready`, as raft-rs's own example does.
     fn carry_out(&mut self, slot: Slot, out: &mut Vec<Message>) {
         let Server { node, applied } = &mut self.servers[slot];
         if !node.has_ready() {
@@ -85,14 +85,14 @@ impl Theirs {
     }
 }
 
-/// raft-rs does this by itself after so many ticks.
+/// Triggers the quorum check, which raft-rs normally runs after a number of ticks.
 fn check_quorum(node: &mut RawNode<MemStorage>) {
     let mut message = Message::default();
     message.set_msg_type(MessageType::MsgCheckQuorum);
     node.raft.step(message).expect("a check is never refused");
 }
 
-/// raft-rs lets votes say what the sender knows to be committed. Figure 2 does not, so it is taken out.
+/// Clears the commit index that raft-rs adds to vote messages, which Figure 2 does not have.
 fn without_commit_by_vote(mut message: Message) -> Message {
     if !matches!(Theirs::route(&message).kind, Kind::AppendRequest | Kind::AppendReply) {
         message.commit = 0;
@@ -113,7 +113,7 @@ impl Side for Theirs {
                 node.propose(vec![], command.to_le_bytes().to_vec()).expect("the leader takes proposals");
             }
             Event::Restart => self.restart(slot),
-            // It counts ticks since it heard from a leader.
+            // raft-rs measures a leader's silence in ticks.
             Event::Silence => node.raft.election_elapsed = Config::default().election_tick,
             Event::CheckQuorum => check_quorum(node),
             Event::Transfer(to) => node.transfer_leader(to as u64 + 1),
@@ -124,7 +124,7 @@ impl Side for Theirs {
 
     fn deliver(&mut self, message: Message, out: &mut Vec<Message>) {
         let slot = message.to as Slot - 1;
-        // An error means that the message is of no use, which is no harm.
+        // An error only means that raft-rs ignored the message.
         let _ = self.servers[slot].node.step(message);
         self.carry_out(slot, out);
     }

@@ -1,9 +1,8 @@
-//! Histories, judged by our checker and by `porcupine-rs`: random ones, good and spoiled, unknown outcomes
-//! included, and those of simulated runs in which stale reads are possible.
+//! Compares our linearizability checker with `porcupine-rs`, on random histories (valid and corrupted) and on
+//! simulated runs that allow stale reads.
 //!
-//! What porcupine's format can't say is put in other words: an operation without an answer returns after
-//! everything else, and whatever it answers then is right. At one moment porcupine has calls before returns,
-//! ours returns before calls; so both are given moments that differ.
+//! Porcupine has no unanswered operations, so they return last and accept any result. It also orders
+//! simultaneous calls before returns, while we do the opposite, so all timestamps are made distinct.
 
 mod random;
 mod runs;
@@ -13,15 +12,15 @@ use std::time::{Duration, Instant};
 use wavetank::check::history::{History, Operation};
 use wavetank::check::linearizability::{Bounds, Verdict, judge};
 
-/// Histories, unless told otherwise.
+/// The default number of histories.
 pub const HISTORIES: u64 = 10_000;
-/// One run is simulated for so many random histories.
+/// The number of random histories per simulated run.
 const PER_RUN: u64 = 40;
-/// How long porcupine may take: where we have decided, and where we have not.
+/// Porcupine's time limits: for histories that we have decided, and for those that we have not.
 const SOON: Duration = Duration::from_secs(1);
 const LATE: Duration = Duration::from_secs(60);
 
-/// What the verdicts were.
+/// Counts of the verdicts.
 #[derive(Default)]
 struct Tally {
     histories: u64,
@@ -32,11 +31,11 @@ struct Tally {
     undecided: u64,
     undecided_by_them: u64,
     different: u64,
-    /// How long each took, ours and theirs, where both have decided.
+    /// Our time and porcupine's, for each history that both decided.
     times: Vec<(Duration, Duration)>,
 }
 
-/// Compares the verdicts on small histories. Whether all are equal, and both kinds came up.
+/// Compares the verdicts on small histories. Returns whether all agree, and both verdicts occurred.
 pub fn run(histories: u64) -> bool {
     let start = Instant::now();
     let good = compare("good", (0..histories / 2).map(random::good));
@@ -46,7 +45,7 @@ pub fn run(histories: u64) -> bool {
     println!("In {:.1} s.", start.elapsed().as_secs_f64());
     let all = [&good, &spoiled, &simulated];
     let equal = all.iter().all(|tally| tally.different == 0 && tally.undecided == 0);
-    // Else it would be a comparison of nothing.
+    // Without both verdicts, agreement would prove nothing.
     let telling = good.no == 0 && spoiled.yes > 0 && spoiled.no > 0 && simulated.no > 0;
     if !telling {
         println!("These histories tell too little.");
@@ -54,8 +53,8 @@ pub fn run(histories: u64) -> bool {
     equal && telling
 }
 
-/// Compares the verdicts on large histories, as far as porcupine finds one. Whether all are equal, and we
-/// have one wherever it has.
+/// Compares the verdicts on large histories. Returns whether we agree with every verdict that porcupine
+/// reaches.
 pub fn run_large(histories: u64) -> bool {
     let tally = compare("large", (0..histories).map(random::large));
     tally.different == 0
@@ -73,7 +72,7 @@ fn compare(what: &str, histories: impl Iterator<Item = History>) -> Tally {
         let our_time = start.elapsed();
         let theirs = theirs::Theirs::new(&history);
         let verdict = theirs.check_within(if ours == Verdict::Undecided { LATE } else { SOON });
-        // With a limit of time it starts a thread; without one, for a single key, none.
+        // Time porcupine without a limit, since a limit makes it start a thread.
         let start = Instant::now();
         let theirs = verdict.map(|_| theirs.check());
         let their_time = start.elapsed();
@@ -85,7 +84,7 @@ fn compare(what: &str, histories: impl Iterator<Item = History>) -> Tally {
         tally.undecided_by_them += u64::from(theirs.is_none());
         let different = match (&ours, theirs) {
             (_, None) => false,
-            // Whatever they can decide we have to.
+            // We must decide every history that porcupine can.
             (Verdict::Undecided, Some(_)) => true,
             (ours, Some(theirs)) => (*ours == Verdict::Yes) != theirs,
         };
@@ -124,7 +123,7 @@ fn tell(what: &str, tally: &mut Tally) {
     );
 }
 
-/// The same history with times that all differ: what returns at a moment comes before what is called then.
+/// Makes all timestamps distinct, ordering a return before a simultaneous call.
 fn one_after_the_other(mut operations: Vec<Operation>) -> Vec<Operation> {
     let mut moments: Vec<(u64, u8, usize)> = Vec::new();
     for (which, operation) in operations.iter().enumerate() {

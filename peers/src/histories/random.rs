@@ -1,17 +1,16 @@
-//! Random histories: operations that take effect one after the other on one store, each at a moment between
-//! its call and its return; and the same with something in them that is not so.
+//! Generates random client histories: linearizable ones, and ones with a corrupted result or timestamp.
 
 use wavetank::check::history::{Answer, Done, History, Operation};
 use wavetank::kv::{Op, Output, Store};
 use wavetank::sim::{Purpose, Seed, draw};
 
-/// Draws by name, as in the simulator: the same on every machine.
+/// Random numbers from the simulator's hash, which are the same on every machine.
 pub struct Dice {
     seed: Seed,
     drawn: u64,
 }
 
-/// What a history is like.
+/// The parameters of a random history.
 struct Kind {
     operations: u64,
     clients: u64,
@@ -19,9 +18,9 @@ struct Kind {
     values: u64,
     /// How long an operation takes at most.
     span: u64,
-    /// Of a hundred operations, so many are not answered.
+    /// The percentage of operations without an answer.
     unanswered: u64,
-    /// Whether all values are appended, so that nothing is ever overwritten; or put.
+    /// Whether all writes are appends, so that nothing is overwritten.
     append: bool,
     put: bool,
 }
@@ -52,7 +51,7 @@ impl Dice {
         }
     }
 
-    /// Small ones, of all operations, on one key or on two.
+    /// Chooses parameters for a small history with all operations, on one or two keys.
     fn small(&mut self) -> Kind {
         Kind {
             operations: 20 + self.below(20),
@@ -66,7 +65,7 @@ impl Dice {
         }
     }
 
-    /// As large as 200 operations on one key, many of them at the same time.
+    /// Chooses parameters for up to 200 highly concurrent operations on one key.
     fn large(&mut self) -> Kind {
         let clients = 2 + self.below(20);
         let which = self.below(3);
@@ -83,14 +82,14 @@ impl Dice {
     }
 }
 
-/// A history that is linearizable, since it was made so.
+/// Returns a history that is linearizable by construction.
 pub fn good(seed: u64) -> History {
     let dice = &mut Dice::new(seed);
     let kind = dice.small();
     make(&kind, dice)
 }
 
-/// A history of which that is not known.
+/// Returns a corrupted history, which may or may not be linearizable.
 pub fn spoiled(seed: u64) -> History {
     let dice = &mut Dice::new(seed ^ 0x5bad_5eed);
     let kind = dice.small();
@@ -101,7 +100,7 @@ pub fn spoiled(seed: u64) -> History {
     history
 }
 
-/// A large one; half of them are linearizable, of the others that is not known.
+/// Returns a large history. Half are linearizable by construction, and the rest are corrupted.
 pub fn large(seed: u64) -> History {
     let dice = &mut Dice::new(seed ^ 0x1a49_e000_0000);
     let kind = dice.large();
@@ -125,7 +124,7 @@ fn make(kind: &Kind, dice: &mut Dice) -> History {
         }
         let (op, client) = (dice.op(kind), client as u32 + 1);
         let done = if dice.below(100) < kind.unanswered {
-            // Nobody answers; it takes effect or does not.
+            // An unanswered operation may or may not take effect.
             if dice.below(2) == 0 {
                 store.carry_out(&op);
             }
@@ -142,7 +141,7 @@ fn make(kind: &Kind, dice: &mut Dice) -> History {
     history
 }
 
-/// Another answer, or another time.
+/// Changes the result or the timing of one operation.
 fn spoil(operations: &mut [Operation], dice: &mut Dice) {
     let which = dice.below(operations.len() as u64) as usize;
     let Operation { call_us, done, .. } = &mut operations[which];

@@ -1,5 +1,5 @@
-//! What clients are told in storms in which reads are not confirmed: some of it is stale. Clients have no
-//! sessions; so what is asked again counts as asked twice, the first time without an answer.
+//! Collects client histories from simulated runs with faults and unconfirmed reads, some of which are stale.
+//! Clients have no sessions, so a retry counts as a second operation after an unanswered one.
 
 use wavetank::check::history::{Done, History, Operation};
 use wavetank::kv::Op;
@@ -9,12 +9,12 @@ use wavetank::sim::{Action, Client, Event, Outcome, Seed, Stepped, Watch, World,
 /// How long a run lasts.
 const RUN_US: u64 = 20_000_000;
 
-/// One who writes down what clients ask and are told.
+/// Records the clients' requests and results.
 #[derive(Default)]
 struct Clerk {
     history: History,
-    /// By client: the number of what it was told last, when it asked what it waits for, and how often nobody
-    /// had answered.
+    /// For each client: the serial of its last result, the start of its pending request, and its number of
+    /// timeouts.
     known: [(Option<u32>, u64, u32); 2],
 }
 
@@ -71,7 +71,7 @@ impl Clerk {
     }
 }
 
-/// The history of the storm of that seed.
+/// Returns the client history of a run with this seed's random faults.
 pub fn history(seed: u64) -> History {
     let (mut setup, actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, RUN_US);
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit, Rule::LeaseBoundedByDrift];
@@ -81,7 +81,7 @@ pub fn history(seed: u64) -> History {
     for (at_us, action) in actions {
         world.run_until(at_us, &mut clerk);
         let action = match action {
-            // Nobody's proposals would be unanswered operations, hundreds of them.
+            // Send proposals through a client. Otherwise they would be hundreds of unanswered operations.
             Action::Propose { op, .. } => Action::Submit { op, to: None, mode: None, client: None },
             action => action,
         };

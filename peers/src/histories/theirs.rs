@@ -1,4 +1,4 @@
-//! Our histories in porcupine's terms.
+//! Converts our histories and key-value store to porcupine's model.
 
 use porcupine_rs::{CheckResult, Model, Operation};
 use std::collections::BTreeMap;
@@ -79,12 +79,12 @@ impl Theirs {
         Theirs((0..).zip(&history.0).map(operation).collect())
     }
 
-    /// Whether porcupine finds it linearizable.
+    /// Whether porcupine finds the history linearizable.
     pub fn check(&self) -> bool {
         porcupine_rs::check_operations(&self.0)
     }
 
-    /// The same, if it finds that out in time.
+    /// Like `check`, but returns `None` if porcupine exceeds the time limit.
     pub fn check_within(&self, time: Duration) -> Option<bool> {
         match porcupine_rs::check_operations_timeout(&self.0, time) {
             CheckResult::Ok => Some(true),

@@ -1,11 +1,11 @@
-//! Our search and the one of the package `figure2`, which shares only the specification, put the same question.
+//! Runs the same query on our search and on the independent model checker `figure2`.
 
 use figure2::{End, Properties, Setup, Wanted};
 use wavetank::check::Property;
 use wavetank::explore::{Bounds, Ended, Gesture, Grain, Search, first_violations};
 use wavetank::raft::{Rule, Rules};
 
-/// The rules of Figure 2: those that the other program knows, by their names.
+/// Lists the rules that both searches know.
 pub fn rules() -> Vec<Rule> {
     figure2::Rule::ALL.iter().filter_map(|rule| rule.name().parse().ok()).collect()
 }
@@ -19,33 +19,33 @@ pub const PROPERTIES: [(Property, figure2::Property); 5] = [
     (Property::StateMachineSafety, figure2::Property::StateMachineSafety),
 ];
 
-/// What both searches are asked: with these rules off, the fewest gestures that violate each property.
+/// A query for both searches: the fewest steps that violate each property with these rules off.
 #[derive(Clone, Debug)]
 pub struct Question {
     pub off: Vec<Rule>,
     pub bounds: Bounds,
-    /// The most gestures in a run.
+    /// The maximum number of steps in a run.
     pub steps_max: u32,
-    /// The most bytes that each may take.
+    /// The memory limit of each search.
     pub bytes_max: u64,
-    /// With how many threads ours works; theirs has one.
+    /// The number of threads for our search. `figure2` uses one.
     pub threads: usize,
 }
 
-/// What a search came to.
+/// The result of one search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// For each of [`PROPERTIES`] the fewest gestures that violate it.
+    /// For each of [`PROPERTIES`], the fewest steps that violate it.
     pub fewest: [Option<usize>; 5],
-    /// Whether memory ended the search. Then it says nothing of runs longer than `depth`.
+    /// Whether the search ran out of memory. If so, it covers only runs up to `depth`.
     pub cut: bool,
-    /// Runs of so many gestures were all looked at.
+    /// All runs of up to this many steps were explored.
     pub depth: u32,
     pub states: u64,
 }
 
 impl Answer {
-    /// Both answers where both searches looked at all runs of so many gestures: longer ones are left out.
+    /// Whether two results agree, up to the depth that both searches completed.
     pub fn agrees(&self, other: &Answer) -> bool {
         let both = |answer: &Answer| if answer.cut { answer.depth } else { u32::MAX };
         let depth = both(self).min(both(other)) as usize;
@@ -54,7 +54,7 @@ impl Answer {
     }
 }
 
-/// What our search answers, and the runs that it found.
+/// Runs our search. Returns its result and the violating runs.
 pub fn ours(question: &Question) -> (Answer, Vec<(Property, Vec<Gesture>)>) {
     let Question { bounds, steps_max, bytes_max, threads, .. } = *question;
     let search = Search {
@@ -76,7 +76,7 @@ pub fn ours(question: &Question) -> (Answer, Vec<(Property, Vec<Gesture>)>) {
     (answer, told)
 }
 
-/// What the other program answers, and the runs that it found.
+/// Runs `figure2`. Returns its result and the violating runs.
 pub fn theirs(question: &Question) -> (Answer, Vec<(figure2::Property, Vec<figure2::Gesture>)>) {
     let rules: Vec<_> = question.off.iter().filter_map(|rule| figure2::Rule::named(rule.name())).collect();
     let Bounds { term_max, log_max, restarts_max, messages_max, .. } = question.bounds;

@@ -1,4 +1,5 @@
-//! The search beside the program `figure2`: each rule of Figure 2 off alone, and each pair of them.
+//! Cross-checks our search against the model checker `figure2`, with each rule and each pair of rules
+//! switched off.
 
 mod beside;
 
@@ -6,13 +7,13 @@ use beside::{Answer, PROPERTIES, Question, ours, rules, theirs};
 use wavetank::explore::{Bounds, Grain, threads};
 use wavetank::raft::Rule;
 
-/// The most gestures in a run with one rule off, and with two.
+/// The maximum number of steps with one rule off, and with two.
 pub const STEPS: [u32; 2] = [12, 9];
 /// The most memory that each of the two searches takes, in bytes.
 const BYTES: u64 = 2 << 30;
 
-/// Puts every question to both, prints a table of the differences, and says whether there are none. `steps`
-/// are the most gestures in a run with two rules off.
+/// Runs every query on both searches, prints the differences, and returns whether there are none. `steps`
+/// limits the runs with two rules off.
 pub fn run(steps: u32) -> bool {
     let all = rules();
     let alone = all.iter().map(|rule| vec![*rule]);
@@ -30,12 +31,12 @@ pub fn run(steps: u32) -> bool {
     sum.alike == sum.asked
 }
 
-/// What came of the questions.
+/// Totals over all queries.
 #[derive(Default)]
 struct Sum {
     asked: u64,
     alike: u64,
-    /// Properties that some rules off violate.
+    /// The number of violated properties found.
     violated: u64,
     /// Distinct states, ours and theirs.
     states: [u64; 2],

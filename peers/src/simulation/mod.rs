@@ -1,13 +1,12 @@
-//! Wavetank beside an event loop around raft-rs: simulated seconds per second, measured in turns.
+//! Benchmarks the simulator against an event loop around raft-rs, in simulated seconds per second.
 //!
-//! raft-rs counts time in ticks. 50 ms is the longest that can express a heartbeat of 50 ms, so the least
-//! work, and leaves election timeouts of 100 or 150 ms; 10 ms leaves ten choices from 100 to 190. With
-//! requests, raft-rs's leader tells its followers at once that it has committed, unless it is told to wait
-//! for the next message, as Figure 2 has it and we do. The line to beat is the quickest of theirs.
+//! raft-rs runs with several settings, and its fastest counts. A tick of 50 ms is the cheapest that can
+//! express our heartbeat, but allows election timeouts of only 100 or 150 ms. A tick of 10 ms allows ten,
+//! from 100 to 190 ms. Commits are either broadcast at once, or sent with the next message as in Figure 2.
 //!
-//! What is not the same is to their advantage: their requests are put to the leader without travelling
-//! and their entries are counted, while ours come from a client by message, are applied to a store on
-//! every server, and are answered; and every write of ours is an event, though it takes no time here.
+//! The remaining differences favour raft-rs. Its requests reach the leader directly, and its entries are only
+//! counted. Ours travel from a client, are applied on every server and answered, and each disk write is an
+//! event.
 
 mod rival;
 
@@ -17,7 +16,7 @@ use std::time::Instant;
 use wavetank::raft::{TimerRange, Unobserved};
 use wavetank::sim::{Options, Setup, World};
 
-/// Rounds; in each of them everybody runs once.
+/// The number of rounds. Every variant runs once per round.
 const ROUNDS: u64 = 11;
 /// Simulated seconds of each run.
 const SECONDS: u64 = 3000;
@@ -34,7 +33,7 @@ pub fn run() {
     compare("10 requests a second", 100_000);
 }
 
-/// Runs everybody in turns, and prints a line for each.
+/// Runs all variants alternately, and prints a line for each.
 fn compare(workload: &str, request_every_us: u64) {
     let rival = |tick_us, tell_commits| Settings { tick_us, request_every_us, tell_commits };
     let rivals = [

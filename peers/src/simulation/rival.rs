@@ -10,19 +10,18 @@ use std::collections::BinaryHeap;
 
 const SERVERS: u64 = 5;
 
-/// What is told to raft-rs.
+/// The settings of a raft-rs simulation.
 #[derive(Clone, Copy)]
 pub struct Settings {
-    /// How often each server is told that time has passed. raft-rs counts timeouts in such ticks, so a
-    /// long tick is less work and a coarser choice of election timeouts.
+    /// The tick interval. A longer one is less work, but makes election timeouts coarser.
     pub tick_us: u64,
-    /// How often something is proposed, or 0.
+    /// The interval between proposals, or 0 for none.
     pub request_every_us: u64,
-    /// Whether a leader tells at once that it has committed; else with its next message, as in Figure 2.
+    /// Whether a leader broadcasts a commit at once, instead of with its next message as in Figure 2.
     pub tell_commits: bool,
 }
 
-/// The cluster.
+/// A simulated cluster of raft-rs nodes.
 pub struct Rival {
     settings: Settings,
     now_us: u64,
@@ -31,7 +30,7 @@ pub struct Rival {
     ticks: [u64; SERVERS as usize],
     request_us: u64,
     requests: u64,
-    /// (arrival, order, slot).
+    /// The messages in flight, as (arrival time, sequence number, index in `slots`).
     queue: BinaryHeap<Reverse<(u64, u64, u32)>>,
     slots: Vec<Message>,
     free: Vec<u32>,
@@ -39,7 +38,7 @@ pub struct Rival {
     random: u64,
     /// Normal entries that servers have learnt to be committed, over all servers.
     pub committed: u64,
-    /// What has happened: ticks, arrivals and proposals.
+    /// The number of ticks, deliveries and proposals so far.
     pub events: u64,
 }
 
@@ -51,7 +50,7 @@ impl Rival {
         let node = |id| {
             let config = Config {
                 id,
-                // raft-rs draws a timeout from election_tick up to, and without, twice that.
+                // raft-rs picks a timeout in `election_tick..2 * election_tick`.
                 election_tick: (100_000 / settings.tick_us) as usize,
                 heartbeat_tick: (50_000 / settings.tick_us) as usize,
                 max_size_per_msg: 1 << 20,
@@ -66,8 +65,8 @@ impl Rival {
             settings,
             now_us: 0,
             nodes: voters.iter().map(|&id| node(id)).collect(),
-            // Servers do not tick in step. A follower counts a long tick just before a heartbeat and another
-            // just after the next one as two, so the ticks keep clear of the times when heartbeats come.
+            // Stagger the ticks away from the heartbeats' arrivals. Otherwise a follower could count two long
+            // ticks between consecutive heartbeats.
             ticks: std::array::from_fn(|slot| 2_000 * (slot as u64 + 1)),
             request_us: if settings.request_every_us == 0 { u64::MAX } else { settings.request_every_us },
             requests: 0,
@@ -81,7 +80,7 @@ impl Rival {
         }
     }
 
-    /// Lets everything happen that happens until then.
+    /// Runs all events up to `until_us`.
     pub fn run_until(&mut self, until_us: u64) {
         loop {
             let (mut at_us, mut ticks) = (u64::MAX, None);
@@ -127,7 +126,7 @@ impl Rival {
         self.free.push(slot);
         let message = std::mem::take(&mut self.slots[slot as usize]);
         let to = message.to as usize - 1;
-        // An error means that the message is of no use, which is no harm.
+        // An error only means that raft-rs ignored the message.
         if self.nodes[to].step(message).is_ok() {
             self.carry_out(to);
         }
@@ -143,7 +142,7 @@ impl Rival {
         }
     }
 
-    /// Does what a server wants done, as raft-rs's own example does it.
+    /// Processes a node's `Ready`, as raft-rs's own example does.
     fn carry_out(&mut self, slot: usize) {
         if !self.nodes[slot].has_ready() {
             return;

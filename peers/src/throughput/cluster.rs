@@ -1,5 +1,5 @@
-//! A cluster in a tight loop: messages are handed from server to server in the order of sending, at once
-//! and without loss, and what is written is durable at once. The loop is the same for everybody.
+//! The benchmark loop that both implementations share. Messages are delivered at once, in order and without
+//! loss, and writes are durable at once.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -7,10 +7,11 @@ use std::time::{Duration, Instant};
 
 /// Bytes of a command.
 pub const COMMAND: usize = 16;
-/// Commands of one cluster: so few that its memory stays in the caches. Then comes a new one.
+/// The number of commands before a cluster is replaced, small enough for its memory to stay in the CPU
+/// caches.
 const COMMANDS: u64 = 2_000;
 
-/// What a server has applied: how many commands, and a sum over them, so that they have to be read.
+/// The count and checksum of the commands that a server has applied. The checksum forces them to be read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Applied {
     pub count: u64,
@@ -18,7 +19,7 @@ pub struct Applied {
 }
 
 impl Applied {
-    /// The state machine: it reads the command and adds.
+    /// Adds a command to the count and the checksum.
     pub fn apply(&mut self, command: &[u8]) {
         let (number, _) = command.split_first_chunk().expect("a command begins with its number");
         self.count += 1;
@@ -33,27 +34,27 @@ pub fn command(number: u64) -> [u8; COMMAND] {
     command
 }
 
-/// A server with what its user has to do for it. `out` collects what it sends.
+/// A Raft node with the code that drives it. `out` collects the messages that it sends.
 pub trait Server {
     type Message;
 
-    /// Its election timeout has passed.
+    /// Handles an election timeout.
     fn stand(&mut self, out: &mut Vec<Self::Message>);
-    /// It is time for heartbeats.
+    /// Handles a heartbeat timeout.
     fn beat(&mut self, out: &mut Vec<Self::Message>);
-    /// Takes in a message.
+    /// Handles a message.
     fn receive(&mut self, message: Self::Message, out: &mut Vec<Self::Message>);
-    /// Takes in commands, as the leader.
+    /// Proposes commands on the leader.
     fn propose(&mut self, commands: Range<u64>, out: &mut Vec<Self::Message>);
-    /// Does what is still to be done after what was taken in.
+    /// Processes the work left by the preceding inputs.
     fn carry_out(&mut self, out: &mut Vec<Self::Message>);
-    /// What it has applied.
+    /// Returns the summary of the applied commands.
     fn applied(&self) -> Applied;
-    /// To which server a message goes, from 0.
+    /// Returns the index of a message's receiver, from 0.
     fn receiver(message: &Self::Message) -> usize;
 }
 
-/// How clients propose, and how servers take messages in.
+/// How clients propose, and how servers batch their inputs.
 #[derive(Clone, Copy)]
 pub struct Workload {
     pub name: &'static str,
@@ -70,12 +71,12 @@ pub enum Clients {
     Batch(u64),
 }
 
-/// How servers take messages and proposals in.
+/// When a server processes the work that its inputs cause.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Intake {
-    /// What is to be done is done after each of them.
+    /// After each input.
     Each,
-    /// Everything that has come, and then what is to be done for all of it.
+    /// Once, after all waiting inputs.
     Drained,
 }
 
@@ -141,7 +142,7 @@ impl<S: Server> Cluster<S> {
         }
     }
 
-    /// Lets one thing happen to a server, and whatever follows from it there.
+    /// Gives a server one input, and processes the resulting work.
     fn tell(&mut self, slot: usize, happen: impl FnOnce(&mut S, &mut Vec<S::Message>)) {
         let server = &mut self.servers[slot];
         happen(server, &mut self.out);
@@ -172,7 +173,7 @@ impl<S: Server> Cluster<S> {
     }
 }
 
-/// Commands and the time that they took: what the speed is made of.
+/// A number of commands, and the time that they took.
 #[derive(Clone, Copy, Default)]
 pub struct Taken {
     commands: u64,
@@ -191,8 +192,8 @@ impl Taken {
     }
 }
 
-/// Runs new clusters until they have taken at least so long. Only what happens between the election and
-/// the last server's applying counts.
+/// Runs fresh clusters for at least the given time. Only the span from the election to the last apply is
+/// measured.
 pub fn measure<S: Server>(
     servers: u8,
     workload: Workload,
@@ -210,7 +211,7 @@ pub fn measure<S: Server>(
     taken
 }
 
-/// What has to have been applied after a run.
+/// Returns the count and checksum that every server must reach.
 fn expected() -> Applied {
     let mut applied = Applied::default();
     (0..COMMANDS).for_each(|number| applied.apply(&command(number)));

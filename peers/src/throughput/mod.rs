@@ -1,8 +1,7 @@
-//! Committed commands a second, in memory: no network, no disk, nobody else.
+//! Benchmarks committed commands per second against raft-rs, in memory.
 //!
-//! Both sides run in the same loop (`cluster.rs`), commit by real answers of real followers, and apply
-//! every command on every server. raft-rs runs with several settings; the line to beat is the quickest
-//! of them, row by row.
+//! Both run in the same loop (`cluster.rs`), commit on real replies from followers, and apply every command
+//! on every server. raft-rs runs with several settings, and its fastest counts for each workload.
 
 mod cluster;
 mod ours;
@@ -16,12 +15,11 @@ use std::time::Duration;
 use storage::Lean;
 use theirs::Settings;
 
-/// Rounds, unless told otherwise.
+/// The default number of rounds.
 pub const ROUNDS: u64 = 9;
-/// Slices of a round; in each of them everybody runs once. They are short, so that what else the machine
-/// does disturbs everybody alike.
+/// The number of slices per round. Every variant runs once per slice, so background load affects all alike.
 const SLICES: u32 = 5;
-/// The least time that everybody runs in each slice.
+/// The minimum time that a variant runs in each slice.
 const SLICE: Duration = Duration::from_millis(10);
 
 const WORKLOADS: [Workload; 4] = [
@@ -81,7 +79,7 @@ pub fn run(rounds: u64) {
     others.iter().for_each(|line| println!("{line}"));
 }
 
-/// One row: everybody in turns. Prints it, and returns a line about all of the rivals.
+/// Measures one workload, prints its row, and returns a line about all variants of raft-rs.
 fn compare(servers: u8, workload: Workload, rounds: u64) -> String {
     let mut ours = Vec::new();
     let mut theirs = [const { Vec::new() }; RIVALS.len()];
@@ -109,7 +107,7 @@ fn compare(servers: u8, workload: Workload, rounds: u64) -> String {
     format!("- {servers} servers, {}: {}", workload.name, list.collect::<Vec<_>>().join("; "))
 }
 
-/// A round.
+/// Runs one round of every variant.
 fn run_all(servers: u8, workload: Workload) -> (Taken, [Taken; RIVALS.len()]) {
     let (mut mine, mut rivals) = (Taken::default(), [Taken::default(); RIVALS.len()]);
     for _ in 0..SLICES {
@@ -134,7 +132,7 @@ fn run_theirs(servers: u8, workload: Workload, rival: &Rival) -> Taken {
     }
 }
 
-/// Our side alone, for so long each workload whose name begins like this.
+/// Runs only Wavetank, for `seconds` on each workload whose name starts with `name`.
 pub fn profile(seconds: u64, name: &str) {
     for workload in WORKLOADS.into_iter().filter(|workload| workload.name.starts_with(name)) {
         let speed = run_ours(3, workload, Duration::from_secs(seconds)).speed();

@@ -1,4 +1,4 @@
-//! A Wavetank server as its user would run it.
+//! Drives a Wavetank node in the throughput benchmark.
 
 use super::cluster::{Applied, Server, command};
 use std::ops::Range;
@@ -7,18 +7,18 @@ use wavetank::raft::{
     Unobserved,
 };
 
-/// A node, its disk, and what its state machine has come to.
+/// A node with its disk and state machine.
 pub struct Ours {
     node: Node,
     disk: Durable,
-    /// What the last step wants done, and the room for what the step after it will want.
+    /// The effects of the last step. `spare` is the buffer for those of the next.
     effects: Vec<Effect>,
     spare: Vec<Effect>,
     applied_index: Index,
     applied: Applied,
 }
 
-/// Server `id` of so many.
+/// Creates server `id` of a cluster of `servers`.
 pub fn server(id: u8, servers: u8) -> Ours {
     let id = ServerId::new(id).expect("few servers");
     let disk = Durable::new(Configuration::of_first(servers));
@@ -32,13 +32,13 @@ pub fn server(id: u8, servers: u8) -> Ours {
     }
 }
 
-/// Pipelining, and as many entries under way and in a message as raft-rs has messages and bytes.
+/// Returns options with pipelining, and with limits comparable to those given to raft-rs.
 fn options() -> Options {
     Options { noop: true, max_entries: 4096, window: 4096, ..Options::default() }
 }
 
 impl Ours {
-    /// One step, and what it wants done, until nothing is left to do.
+    /// Steps the node, and carries out its effects until none is left.
     fn step(&mut self, input: Input, out: &mut Vec<Message>) {
         self.node.step(input, Rules::ALL_ON, &mut Unobserved, &mut self.effects);
         while !self.effects.is_empty() {
@@ -47,7 +47,7 @@ impl Ours {
             for effect in self.spare.drain(..) {
                 match effect {
                     Effect::Persist(write) => written = Some((write.token, self.disk.write(&write))),
-                    // It leaves after this call, and by then all writes are durable.
+                    // The message is delivered after this call, when all writes are durable.
                     Effect::Send(message, _) => out.push(message),
                     Effect::Apply(upto) => {
                         apply(&self.node, &mut self.applied, self.applied_index, upto);
@@ -93,7 +93,7 @@ impl Server for Ours {
         self.step(Input::Proposed(payloads.collect()), out);
     }
 
-    /// Nothing: every effect is carried out before the next step.
+    /// Does nothing, since `step` has carried out all effects.
     fn carry_out(&mut self, _: &mut Vec<Message>) {}
 
     fn applied(&self) -> Applied {

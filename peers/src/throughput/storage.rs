@@ -1,4 +1,4 @@
-//! Where raft-rs keeps what is durable.
+//! Two in-memory storages for raft-rs.
 
 use raft::eraftpb::{Entry, HardState, Snapshot};
 use raft::storage::MemStorage;
@@ -7,17 +7,17 @@ use std::cell::RefCell;
 
 /// A storage that can be written to.
 pub trait Store: Storage {
-    /// An empty one of a cluster of these voters.
+    /// Creates an empty storage for a cluster of these voters.
     fn of(voters: Vec<u64>) -> Self;
     /// Replaces everything from the first of the entries on.
     fn append(&self, entries: Vec<Entry>);
-    /// Keeps term, vote and commit.
+    /// Stores the term, the vote and the commit index.
     fn set_hard(&self, hard: HardState);
-    /// Keeps the commit.
+    /// Stores the commit index.
     fn set_commit(&self, commit: u64);
 }
 
-/// What comes with raft-rs, and its examples use.
+/// The storage that ships with raft-rs.
 impl Store for MemStorage {
     fn of(voters: Vec<u64>) -> MemStorage {
         MemStorage::new_with_conf_state((voters, vec![]))
@@ -36,8 +36,8 @@ impl Store for MemStorage {
     }
 }
 
-/// What a user who wants speed would write: no lock, and entries are moved in. There are no snapshots,
-/// so an entry's place is its index less one.
+/// A storage tuned for speed: it has no lock, and takes entries by value. There are no snapshots, so entry
+/// `i` is at position `i - 1`.
 pub struct Lean(RefCell<(RaftState, Vec<Entry>)>);
 
 impl Store for Lean {
@@ -67,7 +67,7 @@ impl Storage for Lean {
         Ok(self.0.borrow().0.clone())
     }
 
-    /// All of them: no limit that is set here is reached.
+    /// Ignores the size limit, which this benchmark never reaches.
     fn entries(
         &self,
         low: u64,

@@ -1,4 +1,4 @@
-//! A raft-rs server as its user would run it, in the ways that promise speed.
+//! Drives a raft-rs node in the throughput benchmark.
 
 use super::cluster::{Applied, Server, command};
 use super::storage::Store;
@@ -6,10 +6,10 @@ use raft::eraftpb::{Entry, Message, MessageType};
 use raft::{Config, RawNode};
 use std::ops::Range;
 
-/// What can be set for the sake of speed.
+/// The options of raft-rs that affect its speed.
 #[derive(Clone, Copy)]
 pub struct Settings {
-    /// Whether a leader tells at once that it has committed; else with its next message.
+    /// Whether a leader broadcasts a commit at once, instead of with its next message.
     pub tell_commits: bool,
     /// Whether entries join a message that has not left yet.
     pub batch_append: bool,
@@ -17,14 +17,14 @@ pub struct Settings {
     pub together: bool,
 }
 
-/// A node with its storage, and what its state machine has come to.
+/// A node with its storage and state machine.
 pub struct Theirs<S: Store> {
     node: RawNode<S>,
     together: bool,
     applied: Applied,
 }
 
-/// Server `id` of so many.
+/// Creates server `id` of a cluster of `servers`.
 pub fn server<S: Store>(id: u8, servers: u8, settings: Settings) -> Theirs<S> {
     let config = Config {
         id: u64::from(id),

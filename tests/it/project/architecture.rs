@@ -1,4 +1,4 @@
-//! What the documents say about the code, held against its text.
+//! Checks the documentation's claims about the source code.
 
 use std::path::{Path, PathBuf};
 
@@ -9,7 +9,8 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     files.filter(|path| path.extension().is_some_and(|extension| extension == "rs")).collect()
 }
 
-/// The tank defines `apply_action` and `apply_actions`, and the door calls them. Any other caller would bypass the open lesson.
+/// Only the dispatcher may call the run store's `apply_action` and `apply_actions`. Any other caller would
+/// bypass the open lesson's restrictions.
 #[test]
 fn actions_reach_the_tank_only_through_the_door() {
     let ui = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/ui");
@@ -19,7 +20,7 @@ fn actions_reach_the_tank_only_through_the_door() {
     assert_eq!(naming, [ui.join("acts/door.rs"), ui.join("tank.rs")], "call `acts::act` instead");
 }
 
-/// crates/raft/README.md says where the paper's sentences are.
+/// `crates/raft/README.md` maps the paper's sections to functions.
 #[test]
 fn every_function_that_the_table_of_sections_names_exists() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -1,10 +1,11 @@
-//! The colours of terms stay apart, for colour-blind eyes as well, and text has enough contrast on every token that lies behind it.
+//! Checks that the colours of terms are distinguishable, also with colour blindness, and that text has enough
+//! contrast.
 
-/// A colour as red, green and blue light, each from 0 to 1.
+/// A colour in linear RGB, each channel from 0 to 1.
 type Light = [f64; 3];
 
-/// What people see of red, green and blue light: everything; without red, green or blue cones (Machado, Oliveira and Fernandes 2009,
-/// severity 1.0).
+/// Matrices that simulate normal vision, and vision without red, green or blue cones (Machado, Oliveira and
+/// Fernandes 2009, severity 1.0).
 const EYES: [(&str, [Light; 3]); 4] = [
     ("all cones", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
     (
@@ -21,7 +22,7 @@ const EYES: [(&str, [Light; 3]); 4] = [
     ),
 ];
 
-/// How far two colours have to be apart in Oklab, where people just see a difference at 0.02.
+/// The minimum distance between two colours in Oklab, where 0.02 is just noticeable.
 const APART: f64 = 0.08;
 /// The contrast that WCAG 2.2 asks of text (1.4.3).
 const READABLE: f64 = 4.5;

@@ -1,5 +1,4 @@
-//! The package's types name every rule and every promise that there is, and no other; and the claims of sentences
-//! have the fields that the types say.
+//! Checks that the npm package's TypeScript types match the engine's rules, properties and claims.
 
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::check::Property;
@@ -10,7 +9,7 @@ use wavetank::timeline::Run;
 
 const TYPES: &str = include_str!("../../../crates/js/npm/simulation.d.ts");
 
-/// The texts of `export type NAME = | "one" | "other";`.
+/// Returns the strings of `export type NAME = | "one" | "other";`.
 fn named(name: &str) -> BTreeSet<&'static str> {
     let (_, rest) = TYPES.split_once(&format!("export type {name} =")).expect("the type is there");
     let (texts, _) = rest.split_once(';').expect("it ends");
@@ -28,7 +27,7 @@ fn the_types_name_every_promise() {
     assert_eq!(named("Property"), names.iter().filter_map(serde_json::Value::as_str).collect());
 }
 
-/// The names and the texts of the fields of all alternatives of a type: `"role"` and `claim server role …`.
+/// Returns the field names of each alternative of a union type, keyed by its tag.
 fn alternatives(name: &str, tag: &str) -> BTreeMap<String, BTreeSet<String>> {
     let (_, rest) = TYPES.split_once(&format!("export type {name} =")).expect("the type is there");
     let (text, _) = rest.split_once("};\n").expect("it ends");
@@ -49,7 +48,7 @@ fn alternatives(name: &str, tag: &str) -> BTreeMap<String, BTreeSet<String>> {
     all
 }
 
-/// Which alternatives there are among these values, and whether each has the fields that the types say.
+/// Asserts that each value has the fields that its type declares. Returns how many alternatives occurred.
 #[track_caller]
 fn compare(values: &[serde_json::Value], name: &str, tag: &str) -> usize {
     let types = alternatives(name, tag);

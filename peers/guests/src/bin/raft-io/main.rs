@@ -1,4 +1,5 @@
-//! The `raft-io` crate as a guest. Its PreVote and stickiness can't be turned off, so it has no flags.
+//! Adapts the `raft-io` crate to `wavetank test`. Its PreVote and stickiness cannot be turned off, so there
+//! are no flags.
 
 mod messages;
 mod storage;
@@ -30,7 +31,7 @@ impl Guest {
         Ok(Self { node: RaftNode::with_log(config, Storage::new(&start)?) })
     }
 
-    /// `request` is the message that the event stands for, if any.
+    /// Steps the node. `request` is the received message behind `event`, if any.
     fn step(&mut self, event: Event, request: Option<&Body>) -> Result<Vec<Effect<Extra>>> {
         let actions = match self.node.step(event) {
             Err(Error::NotLeader { .. }) => Vec::new(),

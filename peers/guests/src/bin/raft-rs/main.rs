@@ -1,4 +1,4 @@
-//! TiKV's `raft` crate as a guest: `raft-rs [--pre-vote] [--check-quorum]`.
+//! Adapts TiKV's `raft` crate to `wavetank test`: `raft-rs [--pre-vote] [--check-quorum]`.
 
 mod messages;
 
