@@ -5,7 +5,7 @@ mod histories;
 mod search;
 mod second;
 mod simulation;
-mod spread;
+mod statistics;
 mod throughput;
 
 use std::process::ExitCode;

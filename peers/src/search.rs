@@ -2,7 +2,7 @@
 //! the same depth and threads. Both check their properties in every state, and neither uses symmetry. There
 //! are no crashes, since the example persists nothing and would stop at two leaders in a term.
 
-use crate::spread::spread;
+use crate::statistics::spread;
 use stateright::Checker;
 use stateright::Model;
 use stateright::actor::Network;
@@ -10,7 +10,7 @@ use std::time::Instant;
 use wavetank::explore::{Bounds, Ended, Grain, Search, search};
 
 #[allow(dead_code, clippy::all)]
-mod rival {
+mod stateright_raft {
     include!(concat!(env!("OUT_DIR"), "/stateright_raft.rs"));
 }
 
@@ -38,13 +38,13 @@ pub fn run(rounds: u64) {
         theirs.push(speed);
         ratios.push(ours[ours.len() - 1] / speed);
     }
-    println!("| wavetank, single messages | {our_states} | {} |", said(&ours, 0));
-    println!("| stateright's Raft example | {their_states} | {} |", said(&theirs, 0));
-    println!("\nOurs beside theirs, by round: {}.", said(&ratios, 2));
+    println!("| wavetank, single messages | {our_states} | {} |", format_spread(&ours, 0));
+    println!("| stateright's Raft example | {their_states} | {} |", format_spread(&theirs, 0));
+    println!("\nOurs beside theirs, by round: {}.", format_spread(&ratios, 2));
 }
 
 /// Formats the median, minimum and maximum.
-fn said(numbers: &[f64], digits: usize) -> String {
+fn format_spread(numbers: &[f64], digits: usize) -> String {
     let (median, least, greatest) = spread(numbers);
     format!("{median:.digits$} ({least:.digits$} to {greatest:.digits$})")
 }
@@ -83,8 +83,9 @@ fn our_search(threads: usize) -> u64 {
 
 fn their_search(threads: usize) -> u64 {
     let network = Network::new_unordered_nonduplicating([]);
-    let model =
-        rival::RaftModelCfg { server_count: usize::from(SERVERS), network }.into_model().max_crashes(0);
+    let model = stateright_raft::RaftModelCfg { server_count: usize::from(SERVERS), network }
+        .into_model()
+        .max_crashes(0);
     // stateright's depth counts states, while ours counts the steps between them.
     let depth = STEPS as usize + 1;
     let checked = model.checker().target_max_depth(depth).threads(threads).spawn_bfs().join();

@@ -1,6 +1,6 @@
 //! Checks that the recordings of broken rules give the same violations and refusals in a browser as natively.
 
-use super::kill::{RECORDINGS, index, judge_all};
+use super::broken_rule_replays::{RECORDINGS, index, judge_all};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The index that `tests/it/learn/kill_matrix.rs` makes and compares natively.

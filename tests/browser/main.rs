@@ -3,17 +3,17 @@
 //! Each module tests one behaviour, with `wasm_bindgen_test` in place of `test`.
 #![cfg(target_arch = "wasm32")]
 
+#[path = "../common/broken_rule_replays.rs"]
+mod broken_rule_replays;
 mod broken_rules;
+mod determinism;
+#[path = "../common/golden_fault_runs.rs"]
+mod golden_fault_runs;
 #[path = "../common/golden_links.rs"]
 mod golden_links;
-#[path = "../common/golden_storms.rs"]
-mod golden_storms;
-#[path = "../common/kill.rs"]
-mod kill;
 mod links;
 #[path = "../common/seeking.rs"]
-mod moments;
-mod same_run;
+mod random_seeks;
 mod seeking;
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};

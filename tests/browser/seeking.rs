@@ -1,6 +1,6 @@
 //! Runs the seeking test of `tests/it/sim/timeline.rs` in a browser.
 
-use super::moments::seek_everywhere;
+use super::random_seeks::seek_everywhere;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]

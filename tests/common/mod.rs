@@ -3,10 +3,10 @@
 #![allow(dead_code)]
 
 pub mod bench;
+pub mod broken_rule_replays;
 pub mod digests;
+pub mod golden_fault_runs;
 pub mod golden_links;
-pub mod golden_storms;
-pub mod kill;
 pub mod lab;
 pub mod node;
 pub mod seeking;
@@ -321,3 +321,6 @@ pub fn assert_all_committed(run: &Run, index: u64) {
 pub fn term(run: &Run, n: u8) -> Term {
     server(run, n).node.term()
 }
+
+#[allow(unused_imports)]
+pub use {broken_rule_replays as kill, golden_fault_runs as golden_storms};

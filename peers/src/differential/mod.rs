@@ -20,19 +20,19 @@
 //! - Membership changes, which take effect on append here and on apply in raft-rs.
 //! - Snapshots and reads.
 
+mod cluster_trait;
 mod network;
-mod ours;
+mod raft_rs_cluster;
 mod schedule;
-mod side;
-mod theirs;
+mod wavetank_cluster;
 
+use cluster_trait::{RaftCluster, ServerIndex, ServerInput};
 use network::Network;
-use ours::Ours;
-use schedule::{Dice, Limits, Links, MOST, Round};
-use side::{Event, Side, Slot};
+use raft_rs_cluster::{RaftRsCluster, RaftRsSettings};
+use schedule::{LinkMatrix, SERVERS_MAX, ScheduleLimits, ScheduleRound, SplitMix64};
 use std::time::Instant;
-use theirs::{Settings, Theirs};
 use wavetank::raft::{Backtracking, Options, Rule, Rules};
+use wavetank_cluster::WavetankCluster;
 
 /// The default number of seeds.
 pub const SEEDS: u64 = 5_000;
@@ -42,7 +42,7 @@ const ROUNDS: u64 = 40;
 const WANTED: usize = 5;
 
 /// Rules without which the comparison has to find a difference.
-const TELLING: [Rule; 15] = [
+const DETECTABLE_RULES: [Rule; 15] = [
     Rule::StepDownOnHigherTerm,
     Rule::RefuseStaleVoteRequest,
     Rule::OneVotePerTerm,
@@ -62,7 +62,7 @@ const TELLING: [Rule; 15] = [
 
 /// Counts what the schedules exercised, to show that the comparison is not vacuous.
 #[derive(Default)]
-struct Tally {
+struct CoverageCounts {
     rounds: u64,
     leaders: u64,
     committed: u64,
@@ -71,10 +71,10 @@ struct Tally {
 /// Runs the comparison, and then checks that it detects disabled rules. Returns whether both passed.
 pub fn run(seeds: u64) -> bool {
     let start = Instant::now();
-    let mut tally = Tally::default();
+    let mut tally = CoverageCounts::default();
     let differences: Vec<String> =
         (0..seeds).filter_map(|seed| compare(seed, Rules::ALL_ON, &mut tally).err()).collect();
-    let Tally { rounds, leaders, committed } = tally;
+    let CoverageCounts { rounds, leaders, committed } = tally;
     println!(
         "{seeds} seeds, {rounds} rounds, {leaders} terms with a leader, {committed} entries committed on all \
          servers: {} differences ({:.1} s).",

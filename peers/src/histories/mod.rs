@@ -4,9 +4,9 @@
 //! Porcupine has no unanswered operations, so they return last and accept any result. It also orders
 //! simultaneous calls before returns, while we do the opposite, so all timestamps are made distinct.
 
+mod porcupine;
 mod random;
-mod runs;
-mod theirs;
+mod simulated;
 
 use std::time::{Duration, Instant};
 use wavetank::check::history::{History, Operation};
@@ -22,7 +22,7 @@ const LATE: Duration = Duration::from_secs(60);
 
 /// Counts of the verdicts.
 #[derive(Default)]
-struct Tally {
+struct VerdictCounts {
     histories: u64,
     operations: u64,
     unanswered: u64,
@@ -40,7 +40,7 @@ pub fn run(histories: u64) -> bool {
     let start = Instant::now();
     let good = compare("good", (0..histories / 2).map(random::good));
     let spoiled = compare("spoiled", (0..histories.div_ceil(2)).map(random::spoiled));
-    let runs = (0..histories.div_ceil(PER_RUN)).map(runs::history);
+    let runs = (0..histories.div_ceil(PER_RUN)).map(simulated::history);
     let simulated = compare("of runs with broken reads", runs);
     println!("In {:.1} s.", start.elapsed().as_secs_f64());
     let all = [&good, &spoiled, &simulated];
@@ -60,17 +60,17 @@ pub fn run_large(histories: u64) -> bool {
     tally.different == 0
 }
 
-fn compare(what: &str, histories: impl Iterator<Item = History>) -> Tally {
-    let mut tally = Tally::default();
+fn compare(what: &str, histories: impl Iterator<Item = History>) -> VerdictCounts {
+    let mut tally = VerdictCounts::default();
     for history in histories {
-        let history = History(one_after_the_other(history.0));
+        let history = History(with_distinct_times(history.0));
         tally.histories += 1;
         tally.operations += history.0.len() as u64;
         tally.unanswered += history.0.iter().filter(|operation| operation.done.is_none()).count() as u64;
         let start = Instant::now();
         let ours = judge(&history, Bounds::default(), |_| true).verdict;
         let our_time = start.elapsed();
-        let theirs = theirs::Theirs::new(&history);
+        let theirs = porcupine::PorcupineHistory::new(&history);
         let verdict = theirs.check_within(if ours == Verdict::Undecided { LATE } else { SOON });
         // Time porcupine without a limit, since a limit makes it start a thread.
         let start = Instant::now();
@@ -95,13 +95,22 @@ fn compare(what: &str, histories: impl Iterator<Item = History>) -> Tally {
             tally.times.push((our_time, their_time));
         }
     }
-    tell(what, &mut tally);
+    print_counts(what, &mut tally);
     tally
 }
 
-fn tell(what: &str, tally: &mut Tally) {
-    let Tally { histories, operations, unanswered, yes, no, undecided, undecided_by_them, different, times } =
-        tally;
+fn print_counts(what: &str, tally: &mut VerdictCounts) {
+    let VerdictCounts {
+        histories,
+        operations,
+        unanswered,
+        yes,
+        no,
+        undecided,
+        undecided_by_them,
+        different,
+        times,
+    } = tally;
     println!(
         "{histories} {what}, {operations} operations, {unanswered} of them unanswered: {yes} linearizable, {no} \
          not, {undecided} undecided ({undecided_by_them} by porcupine in time); {different} verdicts differ."
@@ -124,7 +133,7 @@ fn tell(what: &str, tally: &mut Tally) {
 }
 
 /// Makes all timestamps distinct, ordering a return before a simultaneous call.
-fn one_after_the_other(mut operations: Vec<Operation>) -> Vec<Operation> {
+fn with_distinct_times(mut operations: Vec<Operation>) -> Vec<Operation> {
     let mut moments: Vec<(u64, u8, usize)> = Vec::new();
     for (which, operation) in operations.iter().enumerate() {
         let at_once = operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us);

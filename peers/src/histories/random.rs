@@ -5,13 +5,13 @@ use wavetank::kv::{Op, Output, Store};
 use wavetank::sim::{Purpose, Seed, draw};
 
 /// Random numbers from the simulator's hash, which are the same on every machine.
-pub struct Dice {
+pub struct HistoryRng {
     seed: Seed,
     drawn: u64,
 }
 
 /// The parameters of a random history.
-struct Kind {
+struct HistoryParameters {
     operations: u64,
     clients: u64,
     keys: u64,
@@ -20,14 +20,14 @@ struct Kind {
     span: u64,
     /// The percentage of operations without an answer.
     unanswered: u64,
-    /// Whether all writes are appends, so that nothing is overwritten.
+    /// Whether appends occur. Deletes and increments need both this and `put`.
     append: bool,
     put: bool,
 }
 
-impl Dice {
-    pub fn new(seed: u64) -> Dice {
-        Dice { seed: Seed(seed), drawn: 0 }
+impl HistoryRng {
+    pub fn new(seed: u64) -> HistoryRng {
+        HistoryRng { seed: Seed(seed), drawn: 0 }
     }
 
     fn below(&mut self, n: u64) -> u64 {
@@ -35,7 +35,7 @@ impl Dice {
         draw(self.seed, Purpose::Latency, 0, self.drawn, 0) % n
     }
 
-    fn op(&mut self, kind: &Kind) -> Op {
+    fn op(&mut self, kind: &HistoryParameters) -> Op {
         let key = format!("k{}", self.below(kind.keys));
         let value = self.below(kind.values).to_string();
         match self.below(8) {
@@ -52,8 +52,8 @@ impl Dice {
     }
 
     /// Chooses parameters for a small history with all operations, on one or two keys.
-    fn small(&mut self) -> Kind {
-        Kind {
+    fn small(&mut self) -> HistoryParameters {
+        HistoryParameters {
             operations: 20 + self.below(20),
             clients: 2 + self.below(4),
             keys: 1 + self.below(2),
@@ -66,10 +66,10 @@ impl Dice {
     }
 
     /// Chooses parameters for up to 200 highly concurrent operations on one key.
-    fn large(&mut self) -> Kind {
+    fn large(&mut self) -> HistoryParameters {
         let clients = 2 + self.below(20);
         let which = self.below(3);
-        Kind {
+        HistoryParameters {
             operations: 60 + self.below(140),
             clients,
             keys: 1,
@@ -84,56 +84,56 @@ impl Dice {
 
 /// Returns a history that is linearizable by construction.
 pub fn good(seed: u64) -> History {
-    let dice = &mut Dice::new(seed);
-    let kind = dice.small();
-    make(&kind, dice)
+    let rng = &mut HistoryRng::new(seed);
+    let kind = rng.small();
+    make(&kind, rng)
 }
 
 /// Returns a corrupted history, which may or may not be linearizable.
 pub fn spoiled(seed: u64) -> History {
-    let dice = &mut Dice::new(seed ^ 0x5bad_5eed);
-    let kind = dice.small();
-    let mut history = make(&kind, dice);
-    for _ in 0..=dice.below(3) {
-        spoil(&mut history.0, dice);
+    let rng = &mut HistoryRng::new(seed ^ 0x5bad_5eed);
+    let kind = rng.small();
+    let mut history = make(&kind, rng);
+    for _ in 0..=rng.below(3) {
+        spoil(&mut history.0, rng);
     }
     history
 }
 
 /// Returns a large history. Half are linearizable by construction, and the rest are corrupted.
 pub fn large(seed: u64) -> History {
-    let dice = &mut Dice::new(seed ^ 0x1a49_e000_0000);
-    let kind = dice.large();
-    let mut history = make(&kind, dice);
+    let rng = &mut HistoryRng::new(seed ^ 0x1a49_e000_0000);
+    let kind = rng.large();
+    let mut history = make(&kind, rng);
     if seed % 2 == 1 {
-        spoil(&mut history.0, dice);
+        spoil(&mut history.0, rng);
     }
     history
 }
 
-fn make(kind: &Kind, dice: &mut Dice) -> History {
+fn make(kind: &HistoryParameters, rng: &mut HistoryRng) -> History {
     let mut free_us = vec![0; kind.clients as usize];
     let mut store = Store::default();
     let mut history = History::default();
     for moment_us in (1..=kind.operations).map(|n| 10 * n) {
-        let client = dice.below(kind.clients);
+        let client = rng.below(kind.clients);
         let free_us = &mut free_us[client as usize];
-        let call_us = (*free_us).max(moment_us - dice.below(kind.span).min(moment_us));
+        let call_us = (*free_us).max(moment_us - rng.below(kind.span).min(moment_us));
         if call_us > moment_us {
             continue;
         }
-        let (op, client) = (dice.op(kind), client as u32 + 1);
-        let done = if dice.below(100) < kind.unanswered {
+        let (op, client) = (rng.op(kind), client as u32 + 1);
+        let done = if rng.below(100) < kind.unanswered {
             // An unanswered operation may or may not take effect.
-            if dice.below(2) == 0 {
+            if rng.below(2) == 0 {
                 store.carry_out(&op);
             }
             None
         } else {
-            let at_us = moment_us + dice.below(kind.span);
+            let at_us = moment_us + rng.below(kind.span);
             *free_us = at_us;
             let output = store.carry_out(&op);
-            let hides = matches!(output, Output::Cas { swapped: false, .. }) && dice.below(2) == 0;
+            let hides = matches!(output, Output::Cas { swapped: false, .. }) && rng.below(2) == 0;
             Some(Done { at_us, answer: if hides { Answer::Mismatch } else { output.into() } })
         };
         history.0.push(Operation { client, op, call_us, done });
@@ -142,20 +142,20 @@ fn make(kind: &Kind, dice: &mut Dice) -> History {
 }
 
 /// Changes the result or the timing of one operation.
-fn spoil(operations: &mut [Operation], dice: &mut Dice) {
-    let which = dice.below(operations.len() as u64) as usize;
+fn spoil(operations: &mut [Operation], rng: &mut HistoryRng) {
+    let which = rng.below(operations.len() as u64) as usize;
     let Operation { call_us, done, .. } = &mut operations[which];
-    let value = (dice.below(3) > 0).then(|| dice.below(4).to_string());
-    match (done, dice.below(3)) {
+    let value = (rng.below(3) > 0).then(|| rng.below(4).to_string());
+    match (done, rng.below(3)) {
         (Some(Done { answer: Answer::Output(Output::Value(was)), .. }), 0 | 1) => *was = value,
         (Some(Done { answer: Answer::Output(Output::Cas { swapped, was }), .. }), 0 | 1) => {
-            (*swapped, *was) = (dice.below(2) == 0, value);
+            (*swapped, *was) = (rng.below(2) == 0, value);
         }
         (Some(done), _) => {
             let length = done.at_us - *call_us;
-            *call_us = call_us.saturating_sub(dice.below(120));
+            *call_us = call_us.saturating_sub(rng.below(120));
             done.at_us = *call_us + length;
         }
-        (None, _) => *call_us += dice.below(120),
+        (None, _) => *call_us += rng.below(120),
     }
 }

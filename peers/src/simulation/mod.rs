@@ -8,10 +8,10 @@
 //! counted. Ours travel from a client, are applied on every server and answered, and each disk write is an
 //! event.
 
-mod rival;
+mod raft_rs_loop;
 
-use crate::spread::spread;
-use rival::{Rival, Settings};
+use crate::statistics::spread;
+use raft_rs_loop::{RaftRsSettings, RaftRsSimulation};
 use std::time::Instant;
 use wavetank::raft::{TimerRange, Unobserved};
 use wavetank::sim::{Options, Setup, World};
@@ -35,7 +35,7 @@ pub fn run() {
 
 /// Runs all variants alternately, and prints a line for each.
 fn compare(workload: &str, request_every_us: u64) {
-    let rival = |tick_us, tell_commits| Settings { tick_us, request_every_us, tell_commits };
+    let rival = |tick_us, tell_commits| RaftRsSettings { tick_us, request_every_us, tell_commits };
     let rivals = [
         ("raft-rs, tick 50 ms", rival(50_000, true)),
         ("raft-rs, tick 10 ms", rival(10_000, true)),
@@ -72,8 +72,8 @@ fn run_ours(workload_every_us: u64, seed: u64) -> (f64, u64) {
     (speed, world.events() / SECONDS)
 }
 
-fn run_theirs(settings: Settings, seed: u64) -> (f64, u64) {
-    let mut rival = Rival::new(settings, seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+fn run_theirs(settings: RaftRsSettings, seed: u64) -> (f64, u64) {
+    let mut rival = RaftRsSimulation::new(settings, seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let speed = timed(|| rival.run_until(SECONDS * 1_000_000));
     assert_eq!(rival.leaders(), 1);
     assert!(rival.term() < 30, "elections without need: term {}", rival.term());

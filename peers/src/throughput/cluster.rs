@@ -13,12 +13,12 @@ const COMMANDS: u64 = 2_000;
 
 /// The count and checksum of the commands that a server has applied. The checksum forces them to be read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Applied {
+pub struct AppliedChecksum {
     pub count: u64,
     pub sum: u64,
 }
 
-impl Applied {
+impl AppliedChecksum {
     /// Adds a command to the count and the checksum.
     pub fn apply(&mut self, command: &[u8]) {
         let (number, _) = command.split_first_chunk().expect("a command begins with its number");
@@ -39,9 +39,9 @@ pub trait Server {
     type Message;
 
     /// Handles an election timeout.
-    fn stand(&mut self, out: &mut Vec<Self::Message>);
+    fn on_election_timeout(&mut self, out: &mut Vec<Self::Message>);
     /// Handles a heartbeat timeout.
-    fn beat(&mut self, out: &mut Vec<Self::Message>);
+    fn on_heartbeat_timeout(&mut self, out: &mut Vec<Self::Message>);
     /// Handles a message.
     fn receive(&mut self, message: Self::Message, out: &mut Vec<Self::Message>);
     /// Proposes commands on the leader.
@@ -49,7 +49,7 @@ pub trait Server {
     /// Processes the work left by the preceding inputs.
     fn carry_out(&mut self, out: &mut Vec<Self::Message>);
     /// Returns the summary of the applied commands.
-    fn applied(&self) -> Applied;
+    fn applied(&self) -> AppliedChecksum;
     /// Returns the index of a message's receiver, from 0.
     fn receiver(message: &Self::Message) -> usize;
 }
@@ -58,13 +58,13 @@ pub trait Server {
 #[derive(Clone, Copy)]
 pub struct Workload {
     pub name: &'static str,
-    pub clients: Clients,
-    pub intake: Intake,
+    pub clients: ProposalPattern,
+    pub intake: InputBatching,
 }
 
 /// How clients propose.
 #[derive(Clone, Copy)]
-pub enum Clients {
+pub enum ProposalPattern {
     /// As soon as fewer than this many commands are uncommitted, the next is proposed.
     Window(u64),
     /// This many commands together, and the next when all of them are committed.
@@ -73,7 +73,7 @@ pub enum Clients {
 
 /// When a server processes the work that its inputs cause.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Intake {
+pub enum InputBatching {
     /// After each input.
     Each,
     /// Once, after all waiting inputs.
@@ -93,7 +93,7 @@ impl<S: Server> Cluster<S> {
     pub fn new(servers: impl Iterator<Item = S>) -> Cluster<S> {
         let servers = servers.collect();
         let mut cluster = Cluster { servers, queue: VecDeque::new(), out: Vec::new(), proposed: 0 };
-        cluster.tell(0, S::stand);
+        cluster.tell(0, S::on_election_timeout);
         cluster.settle();
         cluster
     }
@@ -104,17 +104,17 @@ impl<S: Server> Cluster<S> {
         while self.committed() < end {
             self.propose(workload, end);
             match workload.intake {
-                Intake::Each => self.deliver_one(),
-                Intake::Drained => self.deliver_all(),
+                InputBatching::Each => self.deliver_one(),
+                InputBatching::Drained => self.deliver_all(),
             }
         }
         self.settle();
-        self.tell(0, S::beat);
+        self.tell(0, S::on_heartbeat_timeout);
         self.settle();
     }
 
     /// What every server has applied, which must be the same.
-    pub fn applied(&self) -> Applied {
+    pub fn applied(&self) -> AppliedChecksum {
         let first = self.servers[0].applied();
         assert!(self.servers.iter().all(|server| server.applied() == first), "servers differ");
         first
@@ -127,8 +127,8 @@ impl<S: Server> Cluster<S> {
     fn propose(&mut self, workload: Workload, end: u64) {
         let open = self.proposed - self.committed();
         let (room, together) = match workload.clients {
-            Clients::Window(most) => (most - open, workload.intake == Intake::Drained),
-            Clients::Batch(size) => (if open == 0 { size } else { 0 }, true),
+            ProposalPattern::Window(most) => (most - open, workload.intake == InputBatching::Drained),
+            ProposalPattern::Batch(size) => (if open == 0 { size } else { 0 }, true),
         };
         let upto = end.min(self.proposed + room);
         while self.proposed < upto {
@@ -136,8 +136,8 @@ impl<S: Server> Cluster<S> {
             let commands = self.proposed..next;
             self.proposed = next;
             match workload.intake {
-                Intake::Each => self.tell(0, |leader, out| leader.propose(commands, out)),
-                Intake::Drained => self.servers[0].propose(commands, &mut self.out),
+                InputBatching::Each => self.tell(0, |leader, out| leader.propose(commands, out)),
+                InputBatching::Drained => self.servers[0].propose(commands, &mut self.out),
             }
         }
     }
@@ -175,18 +175,18 @@ impl<S: Server> Cluster<S> {
 
 /// A number of commands, and the time that they took.
 #[derive(Clone, Copy, Default)]
-pub struct Taken {
+pub struct ThroughputSample {
     commands: u64,
     time: Duration,
 }
 
-impl Taken {
+impl ThroughputSample {
     /// Committed commands a second.
     pub fn speed(self) -> f64 {
         self.commands as f64 / self.time.as_secs_f64()
     }
 
-    pub fn add(&mut self, other: Taken) {
+    pub fn add(&mut self, other: ThroughputSample) {
         self.commands += other.commands;
         self.time += other.time;
     }
@@ -199,21 +199,21 @@ pub fn measure<S: Server>(
     workload: Workload,
     at_least: Duration,
     server: impl Fn(u8) -> S,
-) -> Taken {
-    let mut taken = Taken::default();
+) -> ThroughputSample {
+    let mut taken = ThroughputSample::default();
     while taken.time < at_least {
         let mut cluster = Cluster::new((1..=servers).map(&server));
         let start = Instant::now();
         cluster.run(workload, COMMANDS);
-        taken.add(Taken { commands: COMMANDS, time: start.elapsed() });
+        taken.add(ThroughputSample { commands: COMMANDS, time: start.elapsed() });
         assert_eq!(cluster.applied(), expected());
     }
     taken
 }
 
 /// Returns the count and checksum that every server must reach.
-fn expected() -> Applied {
-    let mut applied = Applied::default();
+fn expected() -> AppliedChecksum {
+    let mut applied = AppliedChecksum::default();
     (0..COMMANDS).for_each(|number| applied.apply(&command(number)));
     applied
 }

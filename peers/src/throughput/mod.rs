@@ -4,16 +4,16 @@
 //! on every server. raft-rs runs with several settings, and its fastest counts for each workload.
 
 mod cluster;
-mod ours;
+mod raft_rs_server;
 mod storage;
-mod theirs;
+mod wavetank_server;
 
-use crate::spread::spread;
-use cluster::{COMMAND, Clients, Intake, Taken, Workload, measure};
+use crate::statistics::spread;
+use cluster::{COMMAND, InputBatching, ProposalPattern, ThroughputSample, Workload, measure};
 use raft::storage::MemStorage;
+use raft_rs_server::RaftRsSettings;
 use std::time::Duration;
-use storage::Lean;
-use theirs::Settings;
+use storage::VecStorage;
 
 /// The default number of rounds.
 pub const ROUNDS: u64 = 9;
@@ -23,37 +23,41 @@ const SLICES: u32 = 5;
 const SLICE: Duration = Duration::from_millis(10);
 
 const WORKLOADS: [Workload; 4] = [
-    Workload { name: "one at a time", clients: Clients::Window(1), intake: Intake::Each },
-    Workload { name: "64 in flight", clients: Clients::Window(64), intake: Intake::Each },
-    Workload { name: "64 in flight, inboxes drained", clients: Clients::Window(64), intake: Intake::Drained },
-    Workload { name: "batches of 100", clients: Clients::Batch(100), intake: Intake::Each },
+    Workload { name: "one at a time", clients: ProposalPattern::Window(1), intake: InputBatching::Each },
+    Workload { name: "64 in flight", clients: ProposalPattern::Window(64), intake: InputBatching::Each },
+    Workload {
+        name: "64 in flight, inboxes drained",
+        clients: ProposalPattern::Window(64),
+        intake: InputBatching::Drained,
+    },
+    Workload { name: "batches of 100", clients: ProposalPattern::Batch(100), intake: InputBatching::Each },
 ];
 
 /// A way to run raft-rs.
-struct Rival {
+struct RaftRsVariant {
     name: &'static str,
-    settings: Settings,
+    settings: RaftRsSettings,
     own_storage: bool,
 }
 
-const PLAIN: Settings = Settings { tell_commits: false, batch_append: false, together: true };
+const PLAIN: RaftRsSettings = RaftRsSettings { tell_commits: false, batch_append: false, together: true };
 
-const RIVALS: [Rival; 5] = [
-    Rival { name: "MemStorage", settings: PLAIN, own_storage: false },
-    Rival { name: "own storage", settings: PLAIN, own_storage: true },
-    Rival {
+const RIVALS: [RaftRsVariant; 5] = [
+    RaftRsVariant { name: "MemStorage", settings: PLAIN, own_storage: false },
+    RaftRsVariant { name: "own storage", settings: PLAIN, own_storage: true },
+    RaftRsVariant {
         name: "own storage, commits told at once",
-        settings: Settings { tell_commits: true, ..PLAIN },
+        settings: RaftRsSettings { tell_commits: true, ..PLAIN },
         own_storage: true,
     },
-    Rival {
+    RaftRsVariant {
         name: "own storage, each command proposed by itself",
-        settings: Settings { together: false, ..PLAIN },
+        settings: RaftRsSettings { together: false, ..PLAIN },
         own_storage: true,
     },
-    Rival {
+    RaftRsVariant {
         name: "own storage, each by itself, batch_append",
-        settings: Settings { together: false, batch_append: true, ..PLAIN },
+        settings: RaftRsSettings { together: false, batch_append: true, ..PLAIN },
         own_storage: true,
     },
 ];
@@ -108,8 +112,8 @@ fn compare(servers: u8, workload: Workload, rounds: u64) -> String {
 }
 
 /// Runs one round of every variant.
-fn run_all(servers: u8, workload: Workload) -> (Taken, [Taken; RIVALS.len()]) {
-    let (mut mine, mut rivals) = (Taken::default(), [Taken::default(); RIVALS.len()]);
+fn run_all(servers: u8, workload: Workload) -> (ThroughputSample, [ThroughputSample; RIVALS.len()]) {
+    let (mut mine, mut rivals) = (ThroughputSample::default(), [ThroughputSample::default(); RIVALS.len()]);
     for _ in 0..SLICES {
         mine.add(run_ours(servers, workload, SLICE));
         for (taken, rival) in rivals.iter_mut().zip(&RIVALS) {
@@ -119,16 +123,16 @@ fn run_all(servers: u8, workload: Workload) -> (Taken, [Taken; RIVALS.len()]) {
     (mine, rivals)
 }
 
-fn run_ours(servers: u8, workload: Workload, at_least: Duration) -> Taken {
-    measure(servers, workload, at_least, |id| ours::server(id, servers))
+fn run_ours(servers: u8, workload: Workload, at_least: Duration) -> ThroughputSample {
+    measure(servers, workload, at_least, |id| wavetank_server::server(id, servers))
 }
 
-fn run_theirs(servers: u8, workload: Workload, rival: &Rival) -> Taken {
+fn run_theirs(servers: u8, workload: Workload, rival: &RaftRsVariant) -> ThroughputSample {
     let settings = rival.settings;
     if rival.own_storage {
-        measure(servers, workload, SLICE, |id| theirs::server::<Lean>(id, servers, settings))
+        measure(servers, workload, SLICE, |id| raft_rs_server::server::<VecStorage>(id, servers, settings))
     } else {
-        measure(servers, workload, SLICE, |id| theirs::server::<MemStorage>(id, servers, settings))
+        measure(servers, workload, SLICE, |id| raft_rs_server::server::<MemStorage>(id, servers, settings))
     }
 }
 

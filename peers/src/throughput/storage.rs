@@ -6,7 +6,7 @@ use raft::{Error, GetEntriesContext, RaftState, Result, Storage, StorageError};
 use std::cell::RefCell;
 
 /// A storage that can be written to.
-pub trait Store: Storage {
+pub trait WritableStorage: Storage {
     /// Creates an empty storage for a cluster of these voters.
     fn of(voters: Vec<u64>) -> Self;
     /// Replaces everything from the first of the entries on.
@@ -18,7 +18,7 @@ pub trait Store: Storage {
 }
 
 /// The storage that ships with raft-rs.
-impl Store for MemStorage {
+impl WritableStorage for MemStorage {
     fn of(voters: Vec<u64>) -> MemStorage {
         MemStorage::new_with_conf_state((voters, vec![]))
     }
@@ -38,12 +38,12 @@ impl Store for MemStorage {
 
 /// A storage tuned for speed: it has no lock, and takes entries by value. There are no snapshots, so entry
 /// `i` is at position `i - 1`.
-pub struct Lean(RefCell<(RaftState, Vec<Entry>)>);
+pub struct VecStorage(RefCell<(RaftState, Vec<Entry>)>);
 
-impl Store for Lean {
-    fn of(voters: Vec<u64>) -> Lean {
+impl WritableStorage for VecStorage {
+    fn of(voters: Vec<u64>) -> VecStorage {
         let state = RaftState { conf_state: (voters, vec![]).into(), ..RaftState::default() };
-        Lean(RefCell::new((state, Vec::new())))
+        VecStorage(RefCell::new((state, Vec::new())))
     }
 
     fn append(&self, entries: Vec<Entry>) {
@@ -62,7 +62,7 @@ impl Store for Lean {
     }
 }
 
-impl Storage for Lean {
+impl Storage for VecStorage {
     fn initial_state(&self) -> Result<RaftState> {
         Ok(self.0.borrow().0.clone())
     }

@@ -22,7 +22,7 @@ fn the_types_name_every_rule() {
 }
 
 #[test]
-fn the_types_name_every_promise() {
+fn the_types_name_every_property() {
     let names = Property::ALL.map(|property| serde_json::to_value(property).expect("it has a name"));
     assert_eq!(named("Property"), names.iter().filter_map(serde_json::Value::as_str).collect());
 }

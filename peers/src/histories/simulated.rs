@@ -11,14 +11,14 @@ const RUN_US: u64 = 20_000_000;
 
 /// Records the clients' requests and results.
 #[derive(Default)]
-struct Clerk {
+struct HistoryRecorder {
     history: History,
     /// For each client: the serial of its last result, the start of its pending request, and its number of
     /// timeouts.
     known: [(Option<u32>, u64, u32); 2],
 }
 
-impl Observer for Clerk {
+impl Observer for HistoryRecorder {
     fn watches(&self) -> bool {
         false
     }
@@ -26,7 +26,7 @@ impl Observer for Clerk {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Clerk {
+impl Watch for HistoryRecorder {
     fn happened(&mut self, world: &World, step: &Stepped, _: Option<Event>) {
         let client = step.client.and_then(|id| world.clients().iter().find(|client| client.id == id));
         if let Some(client) = client {
@@ -35,7 +35,7 @@ impl Watch for Clerk {
     }
 }
 
-impl Clerk {
+impl HistoryRecorder {
     fn hear(&mut self, client: &Client) {
         let number = u32::from(client.id.0);
         let (told, called_us, unanswered) = &mut self.known[number as usize - 1];
@@ -77,7 +77,7 @@ pub fn history(seed: u64) -> History {
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit, Rule::LeaseBoundedByDrift];
     setup.rules_off = Rules::without(&off);
     let mut world = World::new(&setup);
-    let mut clerk = Clerk::default();
+    let mut clerk = HistoryRecorder::default();
     for (at_us, action) in actions {
         world.run_until(at_us, &mut clerk);
         let action = match action {

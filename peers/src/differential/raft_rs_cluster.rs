@@ -1,30 +1,32 @@
 //! A cluster of raft-rs nodes, for the differential test.
 
-use super::side::{Event, Kind, Route, Seen, Side, Slot, View};
+use super::cluster_trait::{
+    ComparedEntry, ComparedState, MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput,
+};
 use raft::eraftpb::{Entry, HardState, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
 struct Server {
     node: RawNode<MemStorage>,
-    applied: Vec<Seen>,
+    applied: Vec<ComparedEntry>,
 }
 
-pub struct Theirs {
+pub struct RaftRsCluster {
     servers: Vec<Server>,
-    settings: Settings,
+    settings: RaftRsSettings,
 }
 
 /// The options of raft-rs that vary between seeds.
 #[derive(Clone, Copy)]
-pub struct Settings {
+pub struct RaftRsSettings {
     /// The most bytes of entries in one message; 0 is one entry.
     pub max_size_per_msg: u64,
     /// Whether pre_vote and check_quorum are on.
     pub guarded: bool,
 }
 
-fn node(slot: Slot, storage: MemStorage, settings: Settings) -> RawNode<MemStorage> {
+fn node(slot: ServerIndex, storage: MemStorage, settings: RaftRsSettings) -> RawNode<MemStorage> {
     let config = Config {
         id: slot as u64 + 1,
         max_size_per_msg: settings.max_size_per_msg,
@@ -38,23 +40,23 @@ fn node(slot: Slot, storage: MemStorage, settings: Settings) -> RawNode<MemStora
     RawNode::new(&config, storage, &logger).expect("these settings are valid")
 }
 
-fn seen(entry: &Entry) -> Seen {
+fn seen(entry: &Entry) -> ComparedEntry {
     let command = <[u8; 8]>::try_from(&entry.data[..]).map(u64::from_le_bytes);
     (entry.term, command.ok())
 }
 
-impl Theirs {
-    pub fn new(servers: Slot, settings: Settings) -> Theirs {
+impl RaftRsCluster {
+    pub fn new(servers: ServerIndex, settings: RaftRsSettings) -> RaftRsCluster {
         let voters: Vec<u64> = (1..=servers as u64).collect();
         let server = |slot| {
             let storage = MemStorage::new_with_conf_state((voters.clone(), vec![]));
             Server { node: node(slot, storage, settings), applied: Vec::new() }
         };
-        Theirs { servers: (0..servers).map(server).collect(), settings }
+        RaftRsCluster { servers: (0..servers).map(server).collect(), settings }
     }
 
     /// Processes a node's `Ready`, as raft-rs's own example does.
-    fn carry_out(&mut self, slot: Slot, out: &mut Vec<Message>) {
+    fn carry_out(&mut self, slot: ServerIndex, out: &mut Vec<Message>) {
         let Server { node, applied } = &mut self.servers[slot];
         if !node.has_ready() {
             return;
@@ -78,7 +80,7 @@ impl Theirs {
         out.extend(messages.into_iter().map(without_commit_by_vote));
     }
 
-    fn restart(&mut self, slot: Slot) {
+    fn restart(&mut self, slot: ServerIndex) {
         let Server { node: running, applied } = &mut self.servers[slot];
         *running = node(slot, running.store().clone(), self.settings);
         applied.clear();
@@ -94,36 +96,36 @@ fn check_quorum(node: &mut RawNode<MemStorage>) {
 
 /// Clears the commit index that raft-rs adds to vote messages, which Figure 2 does not have.
 fn without_commit_by_vote(mut message: Message) -> Message {
-    if !matches!(Theirs::route(&message).kind, Kind::AppendRequest | Kind::AppendReply) {
+    if !matches!(RaftRsCluster::route(&message).kind, MessageKind::AppendRequest | MessageKind::AppendReply) {
         message.commit = 0;
         message.commit_term = 0;
     }
     message
 }
 
-impl Side for Theirs {
+impl RaftCluster for RaftRsCluster {
     type Message = Message;
 
-    fn happen(&mut self, slot: Slot, event: Event, out: &mut Vec<Message>) {
+    fn happen(&mut self, slot: ServerIndex, event: ServerInput, out: &mut Vec<Message>) {
         let node = &mut self.servers[slot].node;
         match event {
-            Event::Stand => node.campaign().expect("a timeout is never refused"),
-            Event::Beat => node.ping(),
-            Event::Propose(command) => {
+            ServerInput::ElectionTimeout => node.campaign().expect("a timeout is never refused"),
+            ServerInput::HeartbeatTimeout => node.ping(),
+            ServerInput::Propose(command) => {
                 node.propose(vec![], command.to_le_bytes().to_vec()).expect("the leader takes proposals");
             }
-            Event::Restart => self.restart(slot),
+            ServerInput::Restart => self.restart(slot),
             // raft-rs measures a leader's silence in ticks.
-            Event::Silence => node.raft.election_elapsed = Config::default().election_tick,
-            Event::CheckQuorum => check_quorum(node),
-            Event::Transfer(to) => node.transfer_leader(to as u64 + 1),
-            Event::EndTransfer => node.raft.abort_leader_transfer(),
+            ServerInput::Silence => node.raft.election_elapsed = Config::default().election_tick,
+            ServerInput::CheckQuorum => check_quorum(node),
+            ServerInput::Transfer(to) => node.transfer_leader(to as u64 + 1),
+            ServerInput::EndTransfer => node.raft.abort_leader_transfer(),
         }
         self.carry_out(slot, out);
     }
 
     fn deliver(&mut self, message: Message, out: &mut Vec<Message>) {
-        let slot = message.to as Slot - 1;
+        let slot = message.to as ServerIndex - 1;
         // An error only means that raft-rs ignored the message.
         let _ = self.servers[slot].node.step(message);
         self.carry_out(slot, out);
@@ -134,37 +136,43 @@ impl Side for Theirs {
         message
     }
 
-    fn route(message: &Message) -> Route {
+    fn route(message: &Message) -> MessageRoute {
         let kind = match message.get_msg_type() {
-            MessageType::MsgRequestPreVote => Kind::PreVoteRequest,
-            MessageType::MsgRequestPreVoteResponse => Kind::PreVoteReply,
-            MessageType::MsgTimeoutNow => Kind::TimeoutNow,
-            MessageType::MsgRequestVote => Kind::VoteRequest,
-            MessageType::MsgRequestVoteResponse => Kind::VoteReply,
-            MessageType::MsgAppend | MessageType::MsgHeartbeat => Kind::AppendRequest,
-            MessageType::MsgAppendResponse | MessageType::MsgHeartbeatResponse => Kind::AppendReply,
+            MessageType::MsgRequestPreVote => MessageKind::PreVoteRequest,
+            MessageType::MsgRequestPreVoteResponse => MessageKind::PreVoteReply,
+            MessageType::MsgTimeoutNow => MessageKind::TimeoutNow,
+            MessageType::MsgRequestVote => MessageKind::VoteRequest,
+            MessageType::MsgRequestVoteResponse => MessageKind::VoteReply,
+            MessageType::MsgAppend | MessageType::MsgHeartbeat => MessageKind::AppendRequest,
+            MessageType::MsgAppendResponse | MessageType::MsgHeartbeatResponse => MessageKind::AppendReply,
             other => unreachable!("{other:?} is not sent here"),
         };
         let fresh = message.entries.iter().any(|entry| entry.term == message.term);
-        let about = (kind == Kind::PreVoteRequest).then_some(message.term);
-        Route { from: message.from as Slot - 1, to: message.to as Slot - 1, kind, fresh, about }
+        let about = (kind == MessageKind::PreVoteRequest).then_some(message.term);
+        MessageRoute {
+            from: message.from as ServerIndex - 1,
+            to: message.to as ServerIndex - 1,
+            kind,
+            fresh,
+            about,
+        }
     }
 
-    fn term(&self, slot: Slot) -> u64 {
+    fn term(&self, slot: ServerIndex) -> u64 {
         self.servers[slot].node.raft.term
     }
 
-    fn leads(&self, slot: Slot) -> bool {
+    fn leads(&self, slot: ServerIndex) -> bool {
         self.servers[slot].node.raft.state == StateRole::Leader
     }
 
-    fn view(&self, slot: Slot) -> View {
+    fn view(&self, slot: ServerIndex) -> ComparedState {
         let Server { node, applied } = &self.servers[slot];
         let raft = &node.raft;
-        View {
+        ComparedState {
             term: raft.term,
             leads: raft.state == StateRole::Leader,
-            leader: raft.leader_id.checked_sub(1).map(|slot| slot as Slot),
+            leader: raft.leader_id.checked_sub(1).map(|slot| slot as ServerIndex),
             commit: raft.raft_log.committed,
             log: raft.raft_log.all_entries().iter().map(seen).collect(),
             applied: applied.clone(),

@@ -1,6 +1,6 @@
 //! Checks that runs are identical in a browser and natively, by comparing both with the same golden files.
 
-use super::golden_storms;
+use super::golden_fault_runs;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wavetank::check::Property;
 use wavetank::explore::{Grain, Search, fresh, replay, search};
@@ -13,8 +13,8 @@ const STORMS: &str = include_str!("../golden/storms.txt");
 const RUN: &str = include_str!("../golden/run.json");
 
 #[wasm_bindgen_test]
-fn every_storm_that_is_kept_has_the_same_digest_as_natively() {
-    golden_storms::all_come_to_the_same(STORMS);
+fn every_golden_fault_run_has_the_same_digest_as_natively() {
+    golden_fault_runs::all_come_to_the_same(STORMS);
 }
 
 #[wasm_bindgen_test]

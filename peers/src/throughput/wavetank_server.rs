@@ -1,6 +1,6 @@
 //! Drives a Wavetank node in the throughput benchmark.
 
-use super::cluster::{Applied, Server, command};
+use super::cluster::{AppliedChecksum, Server, command};
 use std::ops::Range;
 use wavetank::raft::{
     Configuration, Durable, Effect, Index, Input, Message, Node, Options, Payload, Rules, ServerId, Timer,
@@ -8,27 +8,27 @@ use wavetank::raft::{
 };
 
 /// A node with its disk and state machine.
-pub struct Ours {
+pub struct WavetankServer {
     node: Node,
     disk: Durable,
     /// The effects of the last step. `spare` is the buffer for those of the next.
     effects: Vec<Effect>,
     spare: Vec<Effect>,
     applied_index: Index,
-    applied: Applied,
+    applied: AppliedChecksum,
 }
 
 /// Creates server `id` of a cluster of `servers`.
-pub fn server(id: u8, servers: u8) -> Ours {
+pub fn server(id: u8, servers: u8) -> WavetankServer {
     let id = ServerId::new(id).expect("few servers");
     let disk = Durable::new(Configuration::of_first(servers));
-    Ours {
+    WavetankServer {
         node: Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved),
         disk,
         effects: Vec::new(),
         spare: Vec::new(),
         applied_index: Index(0),
-        applied: Applied::default(),
+        applied: AppliedChecksum::default(),
     }
 }
 
@@ -37,7 +37,7 @@ fn options() -> Options {
     Options { noop: true, max_entries: 4096, window: 4096, ..Options::default() }
 }
 
-impl Ours {
+impl WavetankServer {
     /// Steps the node, and carries out its effects until none is left.
     fn step(&mut self, input: Input, out: &mut Vec<Message>) {
         self.node.step(input, Rules::ALL_ON, &mut Unobserved, &mut self.effects);
@@ -64,7 +64,7 @@ impl Ours {
     }
 }
 
-fn apply(node: &Node, applied: &mut Applied, after: Index, upto: Index) {
+fn apply(node: &Node, applied: &mut AppliedChecksum, after: Index, upto: Index) {
     for index in after.0 + 1..=upto.0 {
         let entry = node.log().get(Index(index)).expect("what is applied is there");
         if let Payload::Command(command) = &entry.payload {
@@ -73,14 +73,14 @@ fn apply(node: &Node, applied: &mut Applied, after: Index, upto: Index) {
     }
 }
 
-impl Server for Ours {
+impl Server for WavetankServer {
     type Message = Message;
 
-    fn stand(&mut self, out: &mut Vec<Message>) {
+    fn on_election_timeout(&mut self, out: &mut Vec<Message>) {
         self.step(Input::Fired(Timer::Election), out);
     }
 
-    fn beat(&mut self, out: &mut Vec<Message>) {
+    fn on_heartbeat_timeout(&mut self, out: &mut Vec<Message>) {
         self.step(Input::Fired(Timer::Heartbeat), out);
     }
 
@@ -96,7 +96,7 @@ impl Server for Ours {
     /// Does nothing, since `step` has carried out all effects.
     fn carry_out(&mut self, _: &mut Vec<Message>) {}
 
-    fn applied(&self) -> Applied {
+    fn applied(&self) -> AppliedChecksum {
         self.applied
     }
 

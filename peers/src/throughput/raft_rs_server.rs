@@ -1,14 +1,14 @@
 //! Drives a raft-rs node in the throughput benchmark.
 
-use super::cluster::{Applied, Server, command};
-use super::storage::Store;
+use super::cluster::{AppliedChecksum, Server, command};
+use super::storage::WritableStorage;
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::{Config, RawNode};
 use std::ops::Range;
 
 /// The options of raft-rs that affect its speed.
 #[derive(Clone, Copy)]
-pub struct Settings {
+pub struct RaftRsSettings {
     /// Whether a leader broadcasts a commit at once, instead of with its next message.
     pub tell_commits: bool,
     /// Whether entries join a message that has not left yet.
@@ -18,14 +18,14 @@ pub struct Settings {
 }
 
 /// A node with its storage and state machine.
-pub struct Theirs<S: Store> {
+pub struct RaftRsServer<S: WritableStorage> {
     node: RawNode<S>,
     together: bool,
-    applied: Applied,
+    applied: AppliedChecksum,
 }
 
 /// Creates server `id` of a cluster of `servers`.
-pub fn server<S: Store>(id: u8, servers: u8, settings: Settings) -> Theirs<S> {
+pub fn server<S: WritableStorage>(id: u8, servers: u8, settings: RaftRsSettings) -> RaftRsServer<S> {
     let config = Config {
         id: u64::from(id),
         max_size_per_msg: 1 << 20,
@@ -37,14 +37,14 @@ pub fn server<S: Store>(id: u8, servers: u8, settings: Settings) -> Theirs<S> {
     let storage = S::of((1..=u64::from(servers)).collect());
     let logger = slog::Logger::root(slog::Discard, slog::o!());
     let node = RawNode::new(&config, storage, &logger).expect("these settings are valid");
-    Theirs { node, together: settings.together, applied: Applied::default() }
+    RaftRsServer { node, together: settings.together, applied: AppliedChecksum::default() }
 }
 
 fn entry(number: u64) -> Entry {
     Entry { data: command(number).to_vec().into(), ..Entry::default() }
 }
 
-impl<S: Store> Theirs<S> {
+impl<S: WritableStorage> RaftRsServer<S> {
     fn propose_entries(&mut self, entries: Vec<Entry>) {
         let mut message = Message::default();
         message.set_msg_type(MessageType::MsgPropose);
@@ -61,14 +61,14 @@ impl<S: Store> Theirs<S> {
     }
 }
 
-impl<S: Store> Server for Theirs<S> {
+impl<S: WritableStorage> Server for RaftRsServer<S> {
     type Message = Message;
 
-    fn stand(&mut self, _: &mut Vec<Message>) {
+    fn on_election_timeout(&mut self, _: &mut Vec<Message>) {
         self.node.campaign().expect("a follower can stand for election");
     }
 
-    fn beat(&mut self, _: &mut Vec<Message>) {
+    fn on_heartbeat_timeout(&mut self, _: &mut Vec<Message>) {
         self.node.ping();
     }
 
@@ -110,7 +110,7 @@ impl<S: Store> Server for Theirs<S> {
         self.node.advance_apply();
     }
 
-    fn applied(&self) -> Applied {
+    fn applied(&self) -> AppliedChecksum {
         self.applied
     }
 

@@ -12,7 +12,7 @@ const SERVERS: u64 = 5;
 
 /// The settings of a raft-rs simulation.
 #[derive(Clone, Copy)]
-pub struct Settings {
+pub struct RaftRsSettings {
     /// The tick interval. A longer one is less work, but makes election timeouts coarser.
     pub tick_us: u64,
     /// The interval between proposals, or 0 for none.
@@ -22,8 +22,8 @@ pub struct Settings {
 }
 
 /// A simulated cluster of raft-rs nodes.
-pub struct Rival {
-    settings: Settings,
+pub struct RaftRsSimulation {
+    settings: RaftRsSettings,
     now_us: u64,
     nodes: Vec<RawNode<MemStorage>>,
     /// When each server ticks next.
@@ -42,9 +42,9 @@ pub struct Rival {
     pub events: u64,
 }
 
-impl Rival {
+impl RaftRsSimulation {
     /// Five servers that have never run.
-    pub fn new(settings: Settings, seed: u64) -> Rival {
+    pub fn new(settings: RaftRsSettings, seed: u64) -> RaftRsSimulation {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let voters: Vec<u64> = (1..=SERVERS).collect();
         let node = |id| {
@@ -61,7 +61,7 @@ impl Rival {
             let storage = MemStorage::new_with_conf_state((voters.clone(), vec![]));
             RawNode::new(&config, storage, &logger).expect("these settings are valid")
         };
-        Rival {
+        RaftRsSimulation {
             settings,
             now_us: 0,
             nodes: voters.iter().map(|&id| node(id)).collect(),

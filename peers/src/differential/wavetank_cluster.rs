@@ -1,6 +1,8 @@
 //! A cluster of Wavetank nodes, for the differential test.
 
-use super::side::{Event, Kind, Route, Seen, Side, Slot, View};
+use super::cluster_trait::{
+    ComparedEntry, ComparedState, MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput,
+};
 use wavetank::raft::{
     Body, Configuration, Durable, Effect, Entries, Entry, Index, Input, Message, Node, Options, Payload,
     Rules, ServerId, Timer, Unobserved,
@@ -9,20 +11,20 @@ use wavetank::raft::{
 struct Server {
     node: Node,
     disk: Durable,
-    applied: Vec<Seen>,
+    applied: Vec<ComparedEntry>,
 }
 
-pub struct Ours {
+pub struct WavetankCluster {
     servers: Vec<Server>,
     options: Options,
     rules: Rules,
 }
 
-fn id(slot: Slot) -> ServerId {
+fn id(slot: ServerIndex) -> ServerId {
     ServerId::new(slot as u8 + 1).expect("few servers")
 }
 
-fn seen(entry: &Entry) -> Seen {
+fn seen(entry: &Entry) -> ComparedEntry {
     let command = match &entry.payload {
         Payload::Command(bytes) => Some(u64::from_le_bytes(bytes[..].try_into().expect("eight bytes"))),
         _ => None,
@@ -30,19 +32,19 @@ fn seen(entry: &Entry) -> Seen {
     (entry.term.0, command)
 }
 
-impl Ours {
-    pub fn new(servers: Slot, options: Options, rules: Rules) -> Ours {
+impl WavetankCluster {
+    pub fn new(servers: ServerIndex, options: Options, rules: Rules) -> WavetankCluster {
         let configuration = Configuration::of_first(servers as u8);
         let server = |slot| {
             let disk = Durable::new(configuration);
             let node = Node::new(id(slot), options, &disk, rules, &mut Unobserved);
             Server { node, disk, applied: Vec::new() }
         };
-        Ours { servers: (0..servers).map(server).collect(), options, rules }
+        WavetankCluster { servers: (0..servers).map(server).collect(), options, rules }
     }
 
     /// Steps a node, and carries out its effects until none is left.
-    fn step(&mut self, slot: Slot, input: Input, out: &mut Vec<Message>) {
+    fn step(&mut self, slot: ServerIndex, input: Input, out: &mut Vec<Message>) {
         let Server { node, disk, applied } = &mut self.servers[slot];
         let mut effects = Vec::new();
         node.step(input, self.rules, &mut Unobserved, &mut effects);
@@ -68,14 +70,14 @@ impl Ours {
 
     /// Ends leader stickiness after a term change, as raft-rs does. Our node would wait for its timer, since
     /// the old leader's lease may depend on it.
-    fn forget_old_leader(&mut self, slot: Slot, out: &mut Vec<Message>) {
+    fn forget_old_leader(&mut self, slot: ServerIndex, out: &mut Vec<Message>) {
         let node = &self.servers[slot].node;
         if node.hears_leader() && node.leader().is_none() {
             self.step(slot, Input::Fired(Timer::Stickiness), out);
         }
     }
 
-    fn restart(&mut self, slot: Slot) {
+    fn restart(&mut self, slot: ServerIndex) {
         let Server { node, disk, applied } = &mut self.servers[slot];
         *node = Node::new(id(slot), self.options, disk, self.rules, &mut Unobserved);
         applied.clear();
@@ -94,22 +96,22 @@ fn is_sent_by_both(message: &Message, options: &Options) -> bool {
     }
 }
 
-impl Side for Ours {
+impl RaftCluster for WavetankCluster {
     type Message = Message;
 
-    fn happen(&mut self, slot: Slot, event: Event, out: &mut Vec<Message>) {
+    fn happen(&mut self, slot: ServerIndex, event: ServerInput, out: &mut Vec<Message>) {
         match event {
-            Event::Stand => self.step(slot, Input::Fired(Timer::Election), out),
-            Event::Beat => self.step(slot, Input::Fired(Timer::Heartbeat), out),
-            Event::Propose(command) => {
+            ServerInput::ElectionTimeout => self.step(slot, Input::Fired(Timer::Election), out),
+            ServerInput::HeartbeatTimeout => self.step(slot, Input::Fired(Timer::Heartbeat), out),
+            ServerInput::Propose(command) => {
                 let payload = Payload::Command(command.to_le_bytes()[..].into());
                 self.step(slot, Input::Proposed(vec![payload]), out);
             }
-            Event::Restart => self.restart(slot),
-            Event::Silence => self.step(slot, Input::Fired(Timer::Stickiness), out),
-            Event::CheckQuorum => self.step(slot, Input::Fired(Timer::Quorum), out),
-            Event::Transfer(to) => self.step(slot, Input::TransferAsked(id(to)), out),
-            Event::EndTransfer => self.step(slot, Input::Fired(Timer::Transfer), out),
+            ServerInput::Restart => self.restart(slot),
+            ServerInput::Silence => self.step(slot, Input::Fired(Timer::Stickiness), out),
+            ServerInput::CheckQuorum => self.step(slot, Input::Fired(Timer::Quorum), out),
+            ServerInput::Transfer(to) => self.step(slot, Input::TransferAsked(id(to)), out),
+            ServerInput::EndTransfer => self.step(slot, Input::Fired(Timer::Transfer), out),
         }
     }
 
@@ -126,15 +128,15 @@ impl Side for Ours {
         message
     }
 
-    fn route(message: &Message) -> Route {
+    fn route(message: &Message) -> MessageRoute {
         let kind = match message.body {
-            Body::PreVote { .. } => Kind::PreVoteRequest,
-            Body::PreVoteReply { .. } => Kind::PreVoteReply,
-            Body::RequestVote { .. } => Kind::VoteRequest,
-            Body::RequestVoteReply { .. } => Kind::VoteReply,
-            Body::AppendEntries { .. } => Kind::AppendRequest,
-            Body::AppendEntriesReply { .. } => Kind::AppendReply,
-            Body::TimeoutNow => Kind::TimeoutNow,
+            Body::PreVote { .. } => MessageKind::PreVoteRequest,
+            Body::PreVoteReply { .. } => MessageKind::PreVoteReply,
+            Body::RequestVote { .. } => MessageKind::VoteRequest,
+            Body::RequestVoteReply { .. } => MessageKind::VoteReply,
+            Body::AppendEntries { .. } => MessageKind::AppendRequest,
+            Body::AppendEntriesReply { .. } => MessageKind::AppendReply,
+            Body::TimeoutNow => MessageKind::TimeoutNow,
             ref other => unreachable!("{other:?} is not sent here"),
         };
         let (fresh, about) = match &message.body {
@@ -144,20 +146,20 @@ impl Side for Ours {
             Body::PreVote { asked, .. } => (false, Some(asked.0)),
             _ => (false, None),
         };
-        Route { from: message.from.slot(), to: message.to.slot(), kind, fresh, about }
+        MessageRoute { from: message.from.slot(), to: message.to.slot(), kind, fresh, about }
     }
 
-    fn term(&self, slot: Slot) -> u64 {
+    fn term(&self, slot: ServerIndex) -> u64 {
         self.servers[slot].node.term().0
     }
 
-    fn leads(&self, slot: Slot) -> bool {
+    fn leads(&self, slot: ServerIndex) -> bool {
         self.servers[slot].node.is_leader()
     }
 
-    fn view(&self, slot: Slot) -> View {
+    fn view(&self, slot: ServerIndex) -> ComparedState {
         let Server { node, applied, .. } = &self.servers[slot];
-        View {
+        ComparedState {
             term: node.term().0,
             leads: node.is_leader(),
             leader: node.leader().map(ServerId::slot),

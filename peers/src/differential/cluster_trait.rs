@@ -1,15 +1,15 @@
 //! The interface through which the differential test drives and inspects both implementations.
 
 /// A server's index, from 0.
-pub type Slot = usize;
+pub type ServerIndex = usize;
 
 /// An input to a server other than a message.
 #[derive(Clone, Copy, Debug)]
-pub enum Event {
+pub enum ServerInput {
     /// The election timer expires.
-    Stand,
+    ElectionTimeout,
     /// The heartbeat timer expires.
-    Beat,
+    HeartbeatTimeout,
     /// A client proposes this command, if the server is a leader.
     Propose(u64),
     /// The server crashes and restarts, keeping only its disk.
@@ -19,14 +19,14 @@ pub enum Event {
     /// A leader checks whether a majority has replied since its last check.
     CheckQuorum,
     /// A leader transfers its leadership to this server.
-    Transfer(Slot),
+    Transfer(ServerIndex),
     /// A leader abandons its transfer.
     EndTransfer,
 }
 
 /// The type of a message. Heartbeats count as appends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum MessageKind {
     PreVoteRequest,
     PreVoteReply,
     VoteRequest,
@@ -38,10 +38,10 @@ pub enum Kind {
 
 /// Where a message goes, and what kind it is.
 #[derive(Clone, Copy, Debug)]
-pub struct Route {
-    pub from: Slot,
-    pub to: Slot,
-    pub kind: Kind,
+pub struct MessageRoute {
+    pub from: ServerIndex,
+    pub to: ServerIndex,
+    pub kind: MessageKind,
     /// Whether the message carries an entry of the sender's current term.
     pub fresh: bool,
     /// The term that a PreVote asks about.
@@ -49,22 +49,22 @@ pub struct Route {
 }
 
 /// An entry's term and command. A leader's no-op has no command.
-pub type Seen = (u64, Option<u64>);
+pub type ComparedEntry = (u64, Option<u64>);
 
 /// The part of a server's state that is compared.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct View {
+pub struct ComparedState {
     pub term: u64,
     pub leads: bool,
-    pub leader: Option<Slot>,
+    pub leader: Option<ServerIndex>,
     pub commit: u64,
-    pub log: Vec<Seen>,
-    pub applied: Vec<Seen>,
+    pub log: Vec<ComparedEntry>,
+    pub applied: Vec<ComparedEntry>,
 }
 
-impl View {
+impl ComparedState {
     /// Describes how `other` differs, or returns `None` if it is equal.
-    pub fn difference(&self, other: &View) -> Option<String> {
+    pub fn difference(&self, other: &ComparedState) -> Option<String> {
         if self == other {
             return None;
         }
@@ -82,21 +82,21 @@ impl View {
 }
 
 /// A cluster of one Raft implementation, without a network. Writes are durable at once.
-pub trait Side {
+pub trait RaftCluster {
     type Message;
 
     /// Applies an event to a server, and appends the messages that it sends to `out`.
-    fn happen(&mut self, slot: Slot, event: Event, out: &mut Vec<Self::Message>);
+    fn happen(&mut self, slot: ServerIndex, event: ServerInput, out: &mut Vec<Self::Message>);
     /// Hands a message to its receiver.
     fn deliver(&mut self, message: Self::Message, out: &mut Vec<Self::Message>);
     /// Strips a message's entries, keeping its previous index, previous term and commit index.
     fn without_entries(message: Self::Message) -> Self::Message;
     /// Where a message goes.
-    fn route(message: &Self::Message) -> Route;
+    fn route(message: &Self::Message) -> MessageRoute;
     /// A server's term.
-    fn term(&self, slot: Slot) -> u64;
+    fn term(&self, slot: ServerIndex) -> u64;
     /// Whether a server considers itself leader.
-    fn leads(&self, slot: Slot) -> bool;
+    fn leads(&self, slot: ServerIndex) -> bool;
     /// Returns a server's state for comparison.
-    fn view(&self, slot: Slot) -> View;
+    fn view(&self, slot: ServerIndex) -> ComparedState;
 }

@@ -8,17 +8,17 @@ use wavetank::kv::{Op, Output};
 
 /// One key of our store.
 #[derive(Clone, Debug)]
-struct Key;
+struct SingleKeyModel;
 
-impl Model for Key {
+impl Model for SingleKeyModel {
     /// What the key holds.
     type State = Option<String>;
     /// What was asked, and the answer, if there was one.
     type Op = (Op, Option<Answer>);
     type Metadata = ();
 
-    fn partition_operations(history: &[Operation<Key>]) -> Vec<Vec<Operation<Key>>> {
-        let mut by_key: BTreeMap<&str, Vec<Operation<Key>>> = BTreeMap::new();
+    fn partition_operations(history: &[Operation<SingleKeyModel>]) -> Vec<Vec<Operation<SingleKeyModel>>> {
+        let mut by_key: BTreeMap<&str, Vec<Operation<SingleKeyModel>>> = BTreeMap::new();
         for operation in history {
             by_key.entry(operation.op.0.key().unwrap_or_default()).or_default().push(operation.clone());
         }
@@ -61,10 +61,10 @@ impl Model for Key {
 }
 
 /// A history in porcupine's form.
-pub struct Theirs(Vec<Operation<Key>>);
+pub struct PorcupineHistory(Vec<Operation<SingleKeyModel>>);
 
-impl Theirs {
-    pub fn new(history: &History) -> Theirs {
+impl PorcupineHistory {
+    pub fn new(history: &History) -> PorcupineHistory {
         let end = history.0.iter().map(|operation| operation.call_us.max(returned_us(operation))).max();
         let operation = |(place, operation): (i64, &history::Operation)| Operation {
             client_id: Some(operation.client),
@@ -76,7 +76,7 @@ impl Theirs {
             op: (operation.op.clone(), operation.done.as_ref().map(|done| done.answer.clone())),
             metadata: None,
         };
-        Theirs((0..).zip(&history.0).map(operation).collect())
+        PorcupineHistory((0..).zip(&history.0).map(operation).collect())
     }
 
     /// Whether porcupine finds the history linearizable.
