@@ -110,7 +110,8 @@ pub fn RailDivider() -> Html {
     };
 
     let icon = |group: TabGroup| {
-        let (page, name) = (page.clone(), say!("page-place", name = group.name()).to_string());
+        let page = page.clone();
+        let name = say!("page-place", name = group.name()).to_string();
         let onclick = move |_: MouseEvent| page.dispatch(Change::Tab(page.last_tab(group)));
         html! {
             <button type="button" class="button icon" title={name.clone()} aria-label={name} {onclick}>

@@ -99,7 +99,8 @@ pub fn Explains() -> Html {
 #[component]
 pub fn List(props: &ChildrenProps) -> Html {
     let page = use_page();
-    let (name, title) = (page.tab.name(), say!("page-tab", name = page.tab.name()).to_string());
+    let name = page.tab.name();
+    let title = say!("page-tab", name).to_string();
 
     let close = move |_: MouseEvent| page.dispatch(Change::Explore);
     html! {
