@@ -38,8 +38,8 @@ pub(super) fn go(request: &Storms, report: &dyn Fn(News)) -> Result<News, String
 
     let mut totals = Hunted::default();
     // Run one seed at a time, to report progress after each and stop at the first violation.
-    for seed in 0..storms.runs {
-        let outcome = hunt(&Hunt { seeds: seed..seed + 1, ..storm.clone() }, 1, |_| {}, |_| true);
+    for seed in 0..request.runs {
+        let outcome = hunt(&Hunt { seeds: seed..seed + 1, ..config.clone() }, 1, |_| {}, |_| true);
         totals = Hunted { runs: totals.runs + 1, seconds: totals.seconds + outcome.simulated_us / 1_000_000 };
         if let Some(Hit { violation: Some(violation), recording, .. }) = outcome.first {
             let property = violation.property;

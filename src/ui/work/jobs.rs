@@ -368,7 +368,7 @@ mod tests {
             run.act(crate::sim::Action::Crash { server }).unwrap();
         }
         let request = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
-        let why = why_not(&Wanted { from: Some(run.recording()), ..wanted });
+        let why = why_not(&Wanted { from: Some(run.recording()), ..request });
         assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
     }
 }

@@ -201,6 +201,6 @@ mod tests {
         })
         .unwrap();
         let reported = reported.into_inner();
-        assert!(reported.len() > 1 && reported.is_sorted(), "{told:?}");
+        assert!(reported.len() > 1 && reported.is_sorted(), "{reported:?}");
     }
 }
