@@ -1,11 +1,11 @@
-//! Wavetank beside tikv's raft crate and others, in one process. See `USAGE`.
+//! Benchmarks and cross-checks Wavetank against raft-rs, stateright and porcupine. See `USAGE`.
 
 mod differential;
 mod histories;
 mod search;
 mod second;
 mod simulation;
-mod spread;
+mod statistics;
 mod throughput;
 
 use std::process::ExitCode;

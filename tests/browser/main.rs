@@ -1,26 +1,26 @@
 //! Tests in a real headless browser; `cargo xtask test` runs them. Natively there are none.
 //!
-//! One module a behaviour; `wasm_bindgen_test` in place of `test`.
+//! Each module tests one behaviour, with `wasm_bindgen_test` in place of `test`.
 #![cfg(target_arch = "wasm32")]
 
+#[path = "../common/broken_rule_replays.rs"]
+mod broken_rule_replays;
 mod broken_rules;
+mod determinism;
+#[path = "../common/golden_fault_runs.rs"]
+mod golden_fault_runs;
 #[path = "../common/golden_links.rs"]
 mod golden_links;
-#[path = "../common/golden_storms.rs"]
-mod golden_storms;
-#[path = "../common/kill.rs"]
-mod kill;
 mod links;
 #[path = "../common/seeking.rs"]
-mod moments;
-mod same_run;
+mod random_seeks;
 mod seeking;
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Node would run most of these as well, and prove less.
+/// Guards against running in Node, where most of these tests would pass but prove less.
 #[wasm_bindgen_test]
 fn these_tests_run_in_a_browser() {
     assert_eq!(js_sys::Reflect::has(&js_sys::global(), &"document".into()), Ok(true));

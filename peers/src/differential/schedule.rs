@@ -1,23 +1,22 @@
-//! What happens in a round, drawn from a seed.
+//! Generates the random events and link failures of each round.
 //!
-//! A round is the same for both sides, so it names nothing that only one of them has. Its links are up
-//! or down in both directions: raft-rs sends entries only to a follower whose answers it hears, and we
-//! send them with every heartbeat, so a link that is up in one direction is no link to raft-rs.
+//! Both implementations run the same round, so it uses only features that both have. Links fail in both
+//! directions: over a one-way link we would still send entries, while raft-rs waits for a reply first.
 
-use super::side::{Event, Kind, Route, Slot};
+use super::cluster_trait::{MessageKind, MessageRoute, ServerIndex, ServerInput};
 use std::fmt;
 
-/// The most servers.
-pub const MOST: Slot = 5;
+/// The maximum number of servers.
+pub const SERVERS_MAX: ServerIndex = 5;
 
-/// splitmix64: small, and good enough to choose by.
-pub struct Dice(u64);
+/// The splitmix64 random number generator.
+pub struct SplitMix64(u64);
 
-impl Dice {
-    pub fn new(seed: u64) -> Dice {
-        let mut dice = Dice(seed);
-        // The states of one seed must not be those of the next one, a step on.
-        Dice(dice.next())
+impl SplitMix64 {
+    pub fn new(seed: u64) -> SplitMix64 {
+        let mut rng = SplitMix64(seed);
+        // Scramble the seed, so that different seeds do not give shifted copies of one sequence.
+        SplitMix64(rng.next())
     }
 
     pub fn next(&mut self) -> u64 {
@@ -28,33 +27,33 @@ impl Dice {
         z ^ (z >> 31)
     }
 
-    /// From 0 to below `n`.
+    /// Returns a number in `0..n`.
     pub fn below(&mut self, n: usize) -> usize {
         (self.next() % n as u64) as usize
     }
 
-    /// True in so many of a hundred cases.
+    /// Returns `true` with a probability of `chance` percent.
     pub fn percent(&mut self, chance: usize) -> bool {
         self.below(100) < chance
     }
 }
 
-/// Which links are up, by both ends.
+/// A matrix of the links that are up.
 #[derive(Clone, Default)]
-pub struct Links([[bool; MOST]; MOST]);
+pub struct LinkMatrix([[bool; SERVERS_MAX]; SERVERS_MAX]);
 
-impl Links {
-    /// All of them.
-    pub fn all() -> Links {
-        Links([[true; MOST]; MOST])
+impl LinkMatrix {
+    /// Returns a fully connected network.
+    pub fn all() -> LinkMatrix {
+        LinkMatrix([[true; SERVERS_MAX]; SERVERS_MAX])
     }
 
-    fn up(&self, a: Slot, b: Slot) -> bool {
+    fn up(&self, a: ServerIndex, b: ServerIndex) -> bool {
         self.0[a][b]
     }
 
-    /// Only the links that satisfy this, whichever end is named first.
-    fn only(&self, keep: impl Fn(Slot, Slot) -> bool) -> Links {
+    /// Keeps only the links that satisfy `keep`, symmetrically.
+    fn only(&self, keep: impl Fn(ServerIndex, ServerIndex) -> bool) -> LinkMatrix {
         let mut links = self.clone();
         for (a, row) in links.0.iter_mut().enumerate() {
             for (b, up) in row.iter_mut().enumerate() {
@@ -64,200 +63,222 @@ impl Links {
         links
     }
 
-    /// Fewer links: one server cut off, two groups, or any.
-    fn fewer(&self, servers: Slot, dice: &mut Dice) -> Links {
-        match dice.below(5) {
+    /// Removes links at random: isolates a server, splits the cluster in two, or cuts arbitrary ones.
+    fn fewer(&self, servers: ServerIndex, rng: &mut SplitMix64) -> LinkMatrix {
+        match rng.below(5) {
             0 | 1 => {
-                let alone = dice.below(servers);
+                let alone = rng.below(servers);
                 self.only(|a, b| a != alone && b != alone)
             }
             2 | 3 => {
-                let group = dice.next();
+                let group = rng.next();
                 self.only(|a, b| (group >> a) & 1 == (group >> b) & 1)
             }
             _ => {
-                let cut = dice.next() & dice.next();
-                self.only(|a, b| (cut >> (a * MOST + b)) & 1 == 0)
+                let cut = rng.next() & rng.next();
+                self.only(|a, b| (cut >> (a * SERVERS_MAX + b)) & 1 == 0)
             }
         }
     }
 }
 
 /// The links that are up: `S1-S2 S2-S3`.
-impl fmt::Debug for Links {
+impl fmt::Debug for LinkMatrix {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let links = (0..MOST).flat_map(|a| (a + 1..MOST).map(move |b| (a, b)));
+        let links = (0..SERVERS_MAX).flat_map(|a| (a + 1..SERVERS_MAX).map(move |b| (a, b)));
         let up = links.filter(|&(a, b)| self.up(a, b)).map(|(a, b)| format!("S{}-S{}", a + 1, b + 1));
         f.write_str(&up.collect::<Vec<_>>().join(" "))
     }
 }
 
-/// What passes over the links that are up while something happens.
+/// The kinds of messages that are delivered during a round's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Passes {
+pub enum DeliveryFilter {
     Everything,
-    /// An election, and nothing of what the new leader says.
+    /// Only election messages, and nothing from the new leader.
     Votes,
-    /// The entries, and no answer to them.
+    /// AppendEntries requests, but not their replies.
     Requests,
-    /// Everything, but the entries of the leader's own term are taken out on the way, so that it may find
-    /// old ones on a majority and must not commit them (Figure 8). Only where a message carries a single
-    /// entry, else the two sides differ in what else is in it; and never together with `Requests`, after
-    /// which raft-rs asks for the entries it has sent, and we send them again.
+    /// Everything, but entries of the leader's own term are stripped. It may then find old entries on a
+    /// majority, and must not commit them (Figure 8).
+    ///
+    /// Used only with one entry per message, since batches differ. Never combined with `Requests`, after
+    /// which raft-rs probes and we resend.
     Old,
 }
 
 /// What a schedule may do.
 #[derive(Clone, Copy, Debug)]
-pub struct Limits {
-    pub servers: Slot,
+pub struct ScheduleLimits {
+    pub servers: ServerIndex,
     /// The most commands that one round proposes.
     pub commands: usize,
     /// Whether messages carry a single entry.
     pub single: bool,
-    /// Whether servers ask before they stand, keep to the leader that they hear, and lead only while they
-    /// are heard: pre_vote and check_quorum.
+    /// Whether PreVote, leader stickiness and CheckQuorum are on.
     pub guarded: bool,
 }
 
-/// Something happens to a server.
+/// An event at one server.
 #[derive(Clone, Copy, Debug)]
-pub struct Happening {
-    pub slot: Slot,
-    pub event: Event,
+pub struct ScheduledInput {
+    pub slot: ServerIndex,
+    pub event: ServerInput,
 }
 
 #[derive(Clone, Debug)]
-pub struct Round {
-    /// The links over which late votes arrive and everyone gets up to date first.
-    pub links: Links,
-    /// The links while it happens: some of those.
-    pub event_links: Links,
-    pub passes: Passes,
-    pub happenings: Vec<Happening>,
+pub struct ScheduleRound {
+    /// The links that are up before the events, while delayed votes arrive and followers catch up.
+    pub links: LinkMatrix,
+    /// The links that are up during the events: a subset of `links`.
+    pub event_links: LinkMatrix,
+    pub passes: DeliveryFilter,
+    pub happenings: Vec<ScheduledInput>,
     /// The links on which votes are slow: they arrive in the next round.
-    pub slow: Links,
+    pub slow: LinkMatrix,
     /// In which order vote requests arrive that are sent at the same time.
-    pub order: [[u64; MOST]; MOST],
+    pub order: [[u64; SERVERS_MAX]; SERVERS_MAX],
 }
 
-impl Round {
-    /// Nothing happens.
-    pub fn quiet(links: Links) -> Round {
-        Round {
+impl ScheduleRound {
+    /// Creates a round without events.
+    pub fn quiet(links: LinkMatrix) -> ScheduleRound {
+        ScheduleRound {
             event_links: links.clone(),
             links,
-            passes: Passes::Everything,
+            passes: DeliveryFilter::Everything,
             happenings: Vec::new(),
-            slow: Links::default(),
-            order: [[0; MOST]; MOST],
+            slow: LinkMatrix::default(),
+            order: [[0; SERVERS_MAX]; SERVERS_MAX],
         }
     }
 
-    /// That happens, and everything passes everywhere.
-    pub fn plain(slot: Slot, event: Event) -> Round {
-        Round { happenings: vec![Happening { slot, event }], ..Round::quiet(Links::all()) }
+    /// Creates a round with one event and no network faults.
+    pub fn plain(slot: ServerIndex, event: ServerInput) -> ScheduleRound {
+        ScheduleRound {
+            happenings: vec![ScheduledInput { slot, event }],
+            ..ScheduleRound::quiet(LinkMatrix::all())
+        }
     }
 
-    /// What passes before it happens.
-    pub fn before(&self) -> Round {
-        let passes = if self.passes == Passes::Old { Passes::Old } else { Passes::Everything };
-        Round { passes, ..Round::quiet(self.links.clone()) }
+    /// Returns the network conditions before this round's events.
+    pub fn before(&self) -> ScheduleRound {
+        let passes =
+            if self.passes == DeliveryFilter::Old { DeliveryFilter::Old } else { DeliveryFilter::Everything };
+        ScheduleRound { passes, ..ScheduleRound::quiet(self.links.clone()) }
     }
 
-    /// The same, but over no other links than those of this server to these.
-    pub fn between(&self, slot: Slot, peers: &[bool; MOST]) -> Round {
+    /// Returns this round, restricted to the links between a server and `peers`.
+    pub fn between(&self, slot: ServerIndex, peers: &[bool; SERVERS_MAX]) -> ScheduleRound {
         let links = self.event_links.only(|a, b| (a == slot && peers[b]) || (b == slot && peers[a]));
-        Round { event_links: links, ..self.clone() }
+        ScheduleRound { event_links: links, ..self.clone() }
     }
 
-    /// Draws a round, for a cluster of which these lead.
+    /// Generates a random round for a cluster with these leaders.
     pub fn draw(
-        limits: Limits,
-        leaders: &[Slot],
-        before: &Links,
+        limits: ScheduleLimits,
+        leaders: &[ServerIndex],
+        before: &LinkMatrix,
         command: &mut u64,
-        dice: &mut Dice,
-    ) -> Round {
+        rng: &mut SplitMix64,
+    ) -> ScheduleRound {
         let servers = limits.servers;
-        let links = match dice.below(4) {
-            0 => Links::all(),
-            1 => Links::all().fewer(servers, dice),
+        let links = match rng.below(4) {
+            0 => LinkMatrix::all(),
+            1 => LinkMatrix::all().fewer(servers, rng),
             _ => before.clone(),
         };
-        let event_links = if dice.percent(30) { links.fewer(servers, dice) } else { links.clone() };
-        let slow = if dice.percent(40) { Links::all().fewer(servers, dice) } else { Links::default() };
-        let order = std::array::from_fn(|_| std::array::from_fn(|_| dice.next()));
-        let mut round =
-            Round { event_links, passes: Passes::Everything, happenings: vec![], slow, order, links };
-        round.draw_happenings(limits, leaders, command, dice);
+        let event_links = if rng.percent(30) { links.fewer(servers, rng) } else { links.clone() };
+        let slow =
+            if rng.percent(40) { LinkMatrix::all().fewer(servers, rng) } else { LinkMatrix::default() };
+        let order = std::array::from_fn(|_| std::array::from_fn(|_| rng.next()));
+        let mut round = ScheduleRound {
+            event_links,
+            passes: DeliveryFilter::Everything,
+            happenings: vec![],
+            slow,
+            order,
+            links,
+        };
+        round.draw_happenings(limits, leaders, command, rng);
         round
     }
 
-    fn draw_happenings(&mut self, limits: Limits, leaders: &[Slot], command: &mut u64, dice: &mut Dice) {
+    fn draw_happenings(
+        &mut self,
+        limits: ScheduleLimits,
+        leaders: &[ServerIndex],
+        command: &mut u64,
+        rng: &mut SplitMix64,
+    ) {
         let servers = limits.servers;
-        match dice.below(10) {
+        match rng.below(10) {
             0..=3 if !leaders.is_empty() => {
-                let slot = leaders[dice.below(leaders.len())];
-                for _ in 0..=dice.below(limits.commands) {
+                let slot = leaders[rng.below(leaders.len())];
+                for _ in 0..=rng.below(limits.commands) {
                     *command += 1;
-                    self.add(slot, Event::Propose(*command));
+                    self.add(slot, ServerInput::Propose(*command));
                 }
-                let unanswered = !limits.single && dice.percent(40);
-                self.passes = if unanswered { Passes::Requests } else { Passes::Everything };
+                let unanswered = !limits.single && rng.percent(40);
+                self.passes = if unanswered { DeliveryFilter::Requests } else { DeliveryFilter::Everything };
             }
-            4 | 5 if limits.single => self.passes = Passes::Old,
+            4 | 5 if limits.single => self.passes = DeliveryFilter::Old,
             4 => {}
-            5 => self.add(dice.below(servers), Event::Restart),
-            6 if !leaders.is_empty() => {
-                self.draw_for_leader(limits, leaders[dice.below(leaders.len())], dice)
-            }
-            _ => self.draw_elections(limits, dice),
+            5 => self.add(rng.below(servers), ServerInput::Restart),
+            6 if !leaders.is_empty() => self.draw_for_leader(limits, leaders[rng.below(leaders.len())], rng),
+            _ => self.draw_elections(limits, rng),
         }
     }
 
-    fn draw_for_leader(&mut self, limits: Limits, leader: Slot, dice: &mut Dice) {
-        if limits.guarded && dice.percent(50) {
-            self.add(leader, Event::CheckQuorum);
+    fn draw_for_leader(&mut self, limits: ScheduleLimits, leader: ServerIndex, rng: &mut SplitMix64) {
+        if limits.guarded && rng.percent(50) {
+            self.add(leader, ServerInput::CheckQuorum);
         } else {
-            self.add(leader, Event::Transfer(dice.below(limits.servers)));
+            self.add(leader, ServerInput::Transfer(rng.below(limits.servers)));
         }
     }
 
-    fn draw_elections(&mut self, limits: Limits, dice: &mut Dice) {
-        let share = [0, 50, 100, 100][dice.below(4)];
+    fn draw_elections(&mut self, limits: ScheduleLimits, rng: &mut SplitMix64) {
+        let share = [0, 50, 100, 100][rng.below(4)];
         for slot in (0..limits.servers).filter(|_| limits.guarded) {
-            if dice.percent(share) {
-                self.add(slot, Event::Silence);
+            if rng.percent(share) {
+                self.add(slot, ServerInput::Silence);
             }
         }
-        for _ in 0..=dice.below(3) {
-            self.add(dice.below(limits.servers), Event::Stand);
+        for _ in 0..=rng.below(3) {
+            self.add(rng.below(limits.servers), ServerInput::ElectionTimeout);
         }
-        self.passes = if dice.percent(40) { Passes::Votes } else { Passes::Everything };
+        self.passes = if rng.percent(40) { DeliveryFilter::Votes } else { DeliveryFilter::Everything };
     }
 
-    pub fn add(&mut self, slot: Slot, event: Event) {
-        self.happenings.push(Happening { slot, event });
+    pub fn add(&mut self, slot: ServerIndex, event: ServerInput) {
+        self.happenings.push(ScheduledInput { slot, event });
     }
 
     /// Whether such a message arrives.
-    pub fn lets_pass(&self, route: Route) -> bool {
+    pub fn lets_pass(&self, route: MessageRoute) -> bool {
         let kind = match self.passes {
-            Passes::Everything | Passes::Old => true,
-            Passes::Votes => is_vote(route.kind),
-            Passes::Requests => route.kind != Kind::AppendReply,
+            DeliveryFilter::Everything | DeliveryFilter::Old => true,
+            DeliveryFilter::Votes => is_vote(route.kind),
+            DeliveryFilter::Requests => route.kind != MessageKind::AppendReply,
         };
         kind && self.event_links.up(route.from, route.to)
     }
 
-    /// Whether such a message waits for the next round. A PreVote does not: raft-rs counts a late yes for
-    /// another term than it was asked about.
-    pub fn delays(&self, route: Route) -> bool {
-        matches!(route.kind, Kind::VoteRequest | Kind::VoteReply) && self.slow.up(route.from, route.to)
+    /// Whether a message is delayed to the next round. PreVotes never are, since raft-rs would count a late
+    /// grant for the wrong term.
+    pub fn delays(&self, route: MessageRoute) -> bool {
+        matches!(route.kind, MessageKind::VoteRequest | MessageKind::VoteReply)
+            && self.slow.up(route.from, route.to)
     }
 }
 
-fn is_vote(kind: Kind) -> bool {
-    matches!(kind, Kind::PreVoteRequest | Kind::PreVoteReply | Kind::VoteRequest | Kind::VoteReply)
+fn is_vote(kind: MessageKind) -> bool {
+    matches!(
+        kind,
+        MessageKind::PreVoteRequest
+            | MessageKind::PreVoteReply
+            | MessageKind::VoteRequest
+            | MessageKind::VoteReply
+    )
 }

@@ -1,5 +1,5 @@
-//! A cluster in a tight loop: messages are handed from server to server in the order of sending, at once
-//! and without loss, and what is written is durable at once. The loop is the same for everybody.
+//! The benchmark loop that both implementations share. Messages are delivered at once, in order and without
+//! loss, and writes are durable at once.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -7,18 +7,19 @@ use std::time::{Duration, Instant};
 
 /// Bytes of a command.
 pub const COMMAND: usize = 16;
-/// Commands of one cluster: so few that its memory stays in the caches. Then comes a new one.
+/// The number of commands before a cluster is replaced, small enough for its memory to stay in the CPU
+/// caches.
 const COMMANDS: u64 = 2_000;
 
-/// What a server has applied: how many commands, and a sum over them, so that they have to be read.
+/// The count and checksum of the commands that a server has applied. The checksum forces them to be read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Applied {
+pub struct AppliedChecksum {
     pub count: u64,
     pub sum: u64,
 }
 
-impl Applied {
-    /// The state machine: it reads the command and adds.
+impl AppliedChecksum {
+    /// Adds a command to the count and the checksum.
     pub fn apply(&mut self, command: &[u8]) {
         let (number, _) = command.split_first_chunk().expect("a command begins with its number");
         self.count += 1;
@@ -33,49 +34,49 @@ pub fn command(number: u64) -> [u8; COMMAND] {
     command
 }
 
-/// A server with what its user has to do for it. `out` collects what it sends.
+/// A Raft node with the code that drives it. `out` collects the messages that it sends.
 pub trait Server {
     type Message;
 
-    /// Its election timeout has passed.
-    fn stand(&mut self, out: &mut Vec<Self::Message>);
-    /// It is time for heartbeats.
-    fn beat(&mut self, out: &mut Vec<Self::Message>);
-    /// Takes in a message.
+    /// Handles an election timeout.
+    fn on_election_timeout(&mut self, out: &mut Vec<Self::Message>);
+    /// Handles a heartbeat timeout.
+    fn on_heartbeat_timeout(&mut self, out: &mut Vec<Self::Message>);
+    /// Handles a message.
     fn receive(&mut self, message: Self::Message, out: &mut Vec<Self::Message>);
-    /// Takes in commands, as the leader.
+    /// Proposes commands on the leader.
     fn propose(&mut self, commands: Range<u64>, out: &mut Vec<Self::Message>);
-    /// Does what is still to be done after what was taken in.
+    /// Processes the work left by the preceding inputs.
     fn carry_out(&mut self, out: &mut Vec<Self::Message>);
-    /// What it has applied.
-    fn applied(&self) -> Applied;
-    /// To which server a message goes, from 0.
+    /// Returns the summary of the applied commands.
+    fn applied(&self) -> AppliedChecksum;
+    /// Returns the index of a message's receiver, from 0.
     fn receiver(message: &Self::Message) -> usize;
 }
 
-/// How clients propose, and how servers take messages in.
+/// How clients propose, and how servers batch their inputs.
 #[derive(Clone, Copy)]
 pub struct Workload {
     pub name: &'static str,
-    pub clients: Clients,
-    pub intake: Intake,
+    pub clients: ProposalPattern,
+    pub intake: InputBatching,
 }
 
 /// How clients propose.
 #[derive(Clone, Copy)]
-pub enum Clients {
+pub enum ProposalPattern {
     /// As soon as fewer than this many commands are uncommitted, the next is proposed.
     Window(u64),
     /// This many commands together, and the next when all of them are committed.
     Batch(u64),
 }
 
-/// How servers take messages and proposals in.
+/// When a server processes the work that its inputs cause.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Intake {
-    /// What is to be done is done after each of them.
+pub enum InputBatching {
+    /// After each input.
     Each,
-    /// Everything that has come, and then what is to be done for all of it.
+    /// Once, after all waiting inputs.
     Drained,
 }
 
@@ -92,7 +93,7 @@ impl<S: Server> Cluster<S> {
     pub fn new(servers: impl Iterator<Item = S>) -> Cluster<S> {
         let servers = servers.collect();
         let mut cluster = Cluster { servers, queue: VecDeque::new(), out: Vec::new(), proposed: 0 };
-        cluster.tell(0, S::stand);
+        cluster.tell(0, S::on_election_timeout);
         cluster.settle();
         cluster
     }
@@ -103,17 +104,17 @@ impl<S: Server> Cluster<S> {
         while self.committed() < end {
             self.propose(workload, end);
             match workload.intake {
-                Intake::Each => self.deliver_one(),
-                Intake::Drained => self.deliver_all(),
+                InputBatching::Each => self.deliver_one(),
+                InputBatching::Drained => self.deliver_all(),
             }
         }
         self.settle();
-        self.tell(0, S::beat);
+        self.tell(0, S::on_heartbeat_timeout);
         self.settle();
     }
 
     /// What every server has applied, which must be the same.
-    pub fn applied(&self) -> Applied {
+    pub fn applied(&self) -> AppliedChecksum {
         let first = self.servers[0].applied();
         assert!(self.servers.iter().all(|server| server.applied() == first), "servers differ");
         first
@@ -126,8 +127,8 @@ impl<S: Server> Cluster<S> {
     fn propose(&mut self, workload: Workload, end: u64) {
         let open = self.proposed - self.committed();
         let (room, together) = match workload.clients {
-            Clients::Window(most) => (most - open, workload.intake == Intake::Drained),
-            Clients::Batch(size) => (if open == 0 { size } else { 0 }, true),
+            ProposalPattern::Window(most) => (most - open, workload.intake == InputBatching::Drained),
+            ProposalPattern::Batch(size) => (if open == 0 { size } else { 0 }, true),
         };
         let upto = end.min(self.proposed + room);
         while self.proposed < upto {
@@ -135,13 +136,13 @@ impl<S: Server> Cluster<S> {
             let commands = self.proposed..next;
             self.proposed = next;
             match workload.intake {
-                Intake::Each => self.tell(0, |leader, out| leader.propose(commands, out)),
-                Intake::Drained => self.servers[0].propose(commands, &mut self.out),
+                InputBatching::Each => self.tell(0, |leader, out| leader.propose(commands, out)),
+                InputBatching::Drained => self.servers[0].propose(commands, &mut self.out),
             }
         }
     }
 
-    /// Lets one thing happen to a server, and whatever follows from it there.
+    /// Gives a server one input, and processes the resulting work.
     fn tell(&mut self, slot: usize, happen: impl FnOnce(&mut S, &mut Vec<S::Message>)) {
         let server = &mut self.servers[slot];
         happen(server, &mut self.out);
@@ -172,47 +173,47 @@ impl<S: Server> Cluster<S> {
     }
 }
 
-/// Commands and the time that they took: what the speed is made of.
+/// A number of commands, and the time that they took.
 #[derive(Clone, Copy, Default)]
-pub struct Taken {
+pub struct ThroughputSample {
     commands: u64,
     time: Duration,
 }
 
-impl Taken {
+impl ThroughputSample {
     /// Committed commands a second.
     pub fn speed(self) -> f64 {
         self.commands as f64 / self.time.as_secs_f64()
     }
 
-    pub fn add(&mut self, other: Taken) {
+    pub fn add(&mut self, other: ThroughputSample) {
         self.commands += other.commands;
         self.time += other.time;
     }
 }
 
-/// Runs new clusters until they have taken at least so long. Only what happens between the election and
-/// the last server's applying counts.
+/// Runs fresh clusters for at least the given time. Only the span from the election to the last apply is
+/// measured.
 pub fn measure<S: Server>(
     servers: u8,
     workload: Workload,
     at_least: Duration,
     server: impl Fn(u8) -> S,
-) -> Taken {
-    let mut taken = Taken::default();
+) -> ThroughputSample {
+    let mut taken = ThroughputSample::default();
     while taken.time < at_least {
         let mut cluster = Cluster::new((1..=servers).map(&server));
         let start = Instant::now();
         cluster.run(workload, COMMANDS);
-        taken.add(Taken { commands: COMMANDS, time: start.elapsed() });
+        taken.add(ThroughputSample { commands: COMMANDS, time: start.elapsed() });
         assert_eq!(cluster.applied(), expected());
     }
     taken
 }
 
-/// What has to have been applied after a run.
-fn expected() -> Applied {
-    let mut applied = Applied::default();
+/// Returns the count and checksum that every server must reach.
+fn expected() -> AppliedChecksum {
+    let mut applied = AppliedChecksum::default();
     (0..COMMANDS).for_each(|number| applied.apply(&command(number)));
     applied
 }

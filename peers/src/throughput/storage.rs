@@ -1,4 +1,4 @@
-//! Where raft-rs keeps what is durable.
+//! Two in-memory storages for raft-rs.
 
 use raft::eraftpb::{Entry, HardState, Snapshot};
 use raft::storage::MemStorage;
@@ -6,19 +6,19 @@ use raft::{Error, GetEntriesContext, RaftState, Result, Storage, StorageError};
 use std::cell::RefCell;
 
 /// A storage that can be written to.
-pub trait Store: Storage {
-    /// An empty one of a cluster of these voters.
+pub trait WritableStorage: Storage {
+    /// Creates an empty storage for a cluster of these voters.
     fn of(voters: Vec<u64>) -> Self;
     /// Replaces everything from the first of the entries on.
     fn append(&self, entries: Vec<Entry>);
-    /// Keeps term, vote and commit.
+    /// Stores the term, the vote and the commit index.
     fn set_hard(&self, hard: HardState);
-    /// Keeps the commit.
+    /// Stores the commit index.
     fn set_commit(&self, commit: u64);
 }
 
-/// What comes with raft-rs, and its examples use.
-impl Store for MemStorage {
+/// The storage that ships with raft-rs.
+impl WritableStorage for MemStorage {
     fn of(voters: Vec<u64>) -> MemStorage {
         MemStorage::new_with_conf_state((voters, vec![]))
     }
@@ -36,14 +36,14 @@ impl Store for MemStorage {
     }
 }
 
-/// What a user who wants speed would write: no lock, and entries are moved in. There are no snapshots,
-/// so an entry's place is its index less one.
-pub struct Lean(RefCell<(RaftState, Vec<Entry>)>);
+/// A storage tuned for speed: it has no lock, and takes entries by value. There are no snapshots, so entry
+/// `i` is at position `i - 1`.
+pub struct VecStorage(RefCell<(RaftState, Vec<Entry>)>);
 
-impl Store for Lean {
-    fn of(voters: Vec<u64>) -> Lean {
+impl WritableStorage for VecStorage {
+    fn of(voters: Vec<u64>) -> VecStorage {
         let state = RaftState { conf_state: (voters, vec![]).into(), ..RaftState::default() };
-        Lean(RefCell::new((state, Vec::new())))
+        VecStorage(RefCell::new((state, Vec::new())))
     }
 
     fn append(&self, entries: Vec<Entry>) {
@@ -62,12 +62,12 @@ impl Store for Lean {
     }
 }
 
-impl Storage for Lean {
+impl Storage for VecStorage {
     fn initial_state(&self) -> Result<RaftState> {
         Ok(self.0.borrow().0.clone())
     }
 
-    /// All of them: no limit that is set here is reached.
+    /// Ignores the size limit, which this benchmark never reaches.
     fn entries(
         &self,
         low: u64,

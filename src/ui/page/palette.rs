@@ -1,4 +1,5 @@
-//! One input that finds everything: questions, acts, lessons, examples, panels, explanations.
+//! The command palette (Ctrl K), which searches questions, commands, lessons, examples, panels and glossary
+//! terms.
 
 mod corpus;
 mod ranking;
@@ -16,9 +17,10 @@ use crate::ui::pieces::context::{use_page, use_store, use_tank};
 use crate::ui::pieces::dialog::{page_dialog, use_still};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{Change, Open, SEARCH};
+use crate::ui::pieces::page_state::{Change, Open};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::setup::screen::Screen;
+use crate::ui::state::sidebar_tab::SidebarTab;
 use crate::ui::tank::{RunAuthor, Selected, Tank};
 use corpus::{SearchCorpus, fetch_corpus};
 use source::{Find, Goal, finds};
@@ -27,7 +29,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Goes where a find leads.
+/// Closes the palette, and opens the chosen result.
 fn follow(tank: &Tank, page: &Page, goal: Goal) {
     page.dispatch(Change::Close(Open::Palette));
     match goal {
@@ -47,30 +49,32 @@ fn follow(tank: &Tank, page: &Page, goal: Goal) {
         }
         Goal::Example(name) => examples::show(&page.enter_explore(), name, 0),
         Goal::Lesson(link) => page.open_link(link),
-        Goal::Panel(at) => page.dispatch(Change::Tab(at)),
+        Goal::Panel(tab) => page.dispatch(Change::Tab(tab)),
         Goal::Ever(at) => {
-            page.dispatch(Change::Tab(SEARCH));
+            page.dispatch(Change::Tab(SidebarTab::Search));
             search_panel::look_for(&page.tank(), at);
         }
     }
 }
 
-/// The dialog with the input.
+/// The palette's dialog.
 #[component]
 pub fn Palette() -> Html {
     let page = use_page();
     page_dialog(&page, Open::Palette, say!("palette"), html! { <Finder /> })
 }
 
-/// The input and what it finds: a combobox with a list, as the ARIA practices describe it.
+/// The search input and its results, following the ARIA combobox pattern.
 #[component]
 fn Finder() -> Html {
-    let (tank, page) = (use_tank(), use_page());
-    // What is asked about may be over before the question is typed.
+    let tank = use_tank();
+    let page = use_page();
+    // Pause, or the situation in question may be over before the user has typed it.
     use_still(&tank);
     let typed = use_state(String::new);
     let chosen = use_state(|| 0_usize);
     let list = use_node_ref();
+
     let store = use_store(page.store::<SearchCorpus>());
     let owner = page.clone();
     use_effect_with((), move |()| spawn_local(fetch_corpus(owner)));
@@ -78,6 +82,7 @@ fn Finder() -> Html {
     let found = use_memo(((*typed).clone(), corpus.is_loading), |(typed, _)| {
         finds(&Scene { tank: &tank, page: &page }, &corpus, typed)
     });
+
     use_effect_with((list.clone(), *chosen), |(list, chosen)| {
         list.cast::<Element>()
             .and_then(|list| list.children().item(*chosen as u32))
@@ -86,6 +91,7 @@ fn Finder() -> Html {
     });
     let status =
         if corpus.is_loading { say!("palette-loading") } else { say!("palette-count", count = found.len()) };
+
     let oninput = clone!([typed, chosen], move |event: InputEvent| {
         typed.set(value_of(&event));
         chosen.set(0);
@@ -94,7 +100,9 @@ fn Finder() -> Html {
         follow(&tank, &page, find.goal.clone());
     }));
     let onkeydown = {
-        let (chosen, go, count) = (chosen.clone(), Rc::clone(&go), found.len());
+        let chosen = chosen.clone();
+        let go = Rc::clone(&go);
+        let count = found.len();
         move |event: KeyboardEvent| {
             match event.key().as_str() {
                 "ArrowDown" if count > 0 => chosen.set((*chosen + 1) % count),
@@ -105,6 +113,7 @@ fn Finder() -> Html {
             event.prevent_default();
         }
     };
+
     html! {
         <div class="palette">
             <input class="field" type="text" role="combobox" autofocus=true autocomplete="off" autocapitalize="off" spellcheck="false"

@@ -1,4 +1,4 @@
-//! The page for a room, or inside another page: stage, logs, one sentence, and the way through the steps.
+//! The reduced screen for presenting and embedding: the cluster, the logs, a caption and step buttons.
 
 use crate::i18n::say;
 use crate::ui::acts::{self};
@@ -11,7 +11,7 @@ use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use yew::prelude::*;
 
-/// The way to the whole page.
+/// Renders the button that leads to the full page.
 pub fn exit(layout: Layout) -> Html {
     html! {
         <span class="show-end">
@@ -24,16 +24,16 @@ pub fn exit(layout: Layout) -> Html {
     }
 }
 
-/// Stage, sentence, logs and steps.
+/// Shows a run in presentation or embedded mode.
 #[component]
 pub fn Show() -> Html {
     let page = use_page();
-    let told = use_view(|tank| tank.playback());
+    let walkthrough = use_view(|tank| tank.playback());
     html! {
         <>
             <main class={classes!("show", page.layout.class())} id="main">
-                <Picture detailed={told.is_some()} />
-                if let Some(view) = &*told {
+                <Picture detailed={walkthrough.is_some()} />
+                if let Some(view) = &*walkthrough {
                     <section class="caption" aria-label={say!("panel-recording").to_string()}>
                         <b class="show-title">{ &*view.title }</b>
                         <p class="caption-text" role="status">{ view.done.checked_sub(1).and_then(|last| view.marks.get(last)).map(|mark| mark.text.clone()) }</p>

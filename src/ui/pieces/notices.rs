@@ -1,4 +1,5 @@
-//! Shows one notice at a time. A refusal and a sender's note stay until they are dismissed; other notes go by themselves.
+//! Shows one notice at a time. Errors and a sender's note stay until they are dismissed, and other notes time
+//! out.
 
 use crate::i18n::say;
 use crate::ui::pieces::context::{use_tank, use_view};
@@ -26,7 +27,8 @@ pub fn Notices() -> Html {
     html! {
         <div class="notices" role="log" aria-label={say!("page-notices").to_string()} aria-live="polite">
             { for notice.iter().map(|notice| {
-                let (tank, id) = (tank.clone(), notice.id);
+                let tank = tank.clone();
+                let id = notice.id;
                 let tone = match notice.tone {
                     Tone::Note => None,
                     Tone::Sender => Some("from-sender"),

@@ -1,8 +1,9 @@
-//! Texts that are stored under keys, and shared with other tabs.
+//! Key-value storage for text, with a separate namespace for each student.
 
+use crate::ui::browser::prefs;
 use std::rc::Rc;
 
-/// The browser's storage, or a test's.
+/// The browser's storage, or an in-memory one in tests.
 pub trait StorageBackend {
     fn get(&self, key: &str) -> Option<String>;
     /// Returns whether the value was stored.
@@ -11,7 +12,24 @@ pub trait StorageBackend {
     fn persist(&self) {}
 }
 
-/// The keys of one student, or those that all share.
+/// The browser's local or session storage. `None` if the browser forbids it.
+pub struct BrowserStorage(pub Option<web_sys::Storage>);
+
+impl StorageBackend for BrowserStorage {
+    fn get(&self, key: &str) -> Option<String> {
+        self.0.as_ref()?.get_item(&prefs::storage_key(key)).ok()?
+    }
+
+    fn set(&self, key: &str, value: &str) -> bool {
+        self.0.as_ref().is_some_and(|storage| storage.set_item(&prefs::storage_key(key), value).is_ok())
+    }
+
+    fn persist(&self) {
+        prefs::persist();
+    }
+}
+
+/// The part of a storage that belongs to one student, or the part that all share.
 #[derive(Clone)]
 pub struct KeyStorage {
     backend: Rc<dyn StorageBackend>,
@@ -23,7 +41,8 @@ impl KeyStorage {
         KeyStorage { backend, prefix: String::new() }
     }
 
-    /// The keys of student 0 have no prefix, as in the releases that knew one student.
+    /// Returns a student's namespace. Student 0 has no key prefix, for compatibility with single-student
+    /// releases.
     pub fn of_student(&self, student: usize) -> KeyStorage {
         let prefix = if student == 0 { String::new() } else { format!("student.{student}.") };
         KeyStorage { backend: Rc::clone(&self.backend), prefix }

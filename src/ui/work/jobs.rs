@@ -1,4 +1,4 @@
-//! Long work, as data: what is to be done in the worker, and what it tells on the way.
+//! The jobs that the web worker can run, and the code for two of them: searching and shrinking.
 
 use super::hunting::{self, Storms};
 use super::judge::judge;
@@ -18,74 +18,79 @@ use crate::ui::words::sentence;
 use serde::{Deserialize, Serialize};
 use web_sys::File;
 
-/// What is to be done.
+/// The step limit of a search that the user has not configured.
+const DEFAULT_STEPS: u32 = 60;
+/// The memory limit of a search that the user has not configured.
+const DEFAULT_MEMORY_MB: u32 = 500;
+
+/// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Job {
-    /// Can that ever happen?
+    /// Searches the state space for a run that reaches a goal.
     Search(Wanted),
-    /// The same promise broken, by a run as small as possible.
+    /// Shrinks a recording to a smaller one that violates the same property.
     Shrink(Recording, Property),
-    /// Does any promise fall if random faults go on from here?
+    /// Continues a run under random faults, looking for a violation.
     Hunt(Storms),
-    /// The run, written out for other programs or for reading.
+    /// Exports a run as a file.
     Export(Order),
-    /// Is this history of clients' operations linearizable, if every key begins with that value?
+    /// Checks whether a client history is linearizable, optionally with an initial value for every key.
     Judge(String, Option<String>),
-    /// What other systems wrote, in the files that come along; and a goal to look for in them.
+    /// Imports other systems' logs from the attached files, optionally with a goal to look for.
     Open(Option<String>),
-    /// Does this lesson do what it says?
+    /// Checks the text of a lesson for errors.
     Lesson(String),
-    /// What do exams ask about this state, and what are the answers?
+    /// Builds the answer sheet of exam questions about a typed state.
     Sheet(String),
-    /// The grades of the files that come along, for the lesson with that name and text, and at that address if it is known.
+    /// Grades the attached files against a lesson: its name, its text, and its URL if known.
     Grade(String, String, Option<String>),
-    /// The code of the servers in the files that come along.
+    /// Extracts the students' server code from the attached files.
     Servers,
     /// Some trials of an experiment: its text, the index of a setting, and the first trial.
     Measure(String, usize, u32),
 }
 
 impl Job {
-    /// Whether programs read what comes of it: that is in English, whatever the page speaks.
+    /// Whether the result is machine-readable, and so in English whatever the page's language.
     #[must_use]
     pub fn is_for_programs(&self) -> bool {
         matches!(self, Job::Export(Order { form, .. }) if !matches!(form, Form::Words(_) | Form::Sequence { .. }))
     }
 }
 
-/// What is looked for, and how far.
+/// The goal and the bounds of a search job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Wanted {
     /// The goal, as it was typed.
     pub goal: String,
-    /// From the end of this recording; else from servers that have never run.
+    /// The recording from whose end to search. `None` starts with new servers.
     pub from: Option<Recording>,
     /// How many servers there are.
     pub servers: u8,
-    /// The rules that are off, where none has ever run.
+    /// The rules that are off, if the search starts with new servers.
     pub rules_off: Rules,
     /// Whether every message is a step of its own.
     pub messages: bool,
-    /// How many terms more than there are at the start.
+    /// How many terms the search may add to the highest one at the start.
     pub terms: u64,
-    /// How many entries more than the longest log has at the start.
+    /// How many entries the search may add to the longest log at the start.
     pub entries: u64,
-    /// The most restarts.
+    /// The maximum number of restarts.
     pub restarts: u8,
-    /// The most messages that are kept on their way at once.
+    /// The maximum number of messages delayed at the same time.
     pub held: u8,
-    /// The most steps.
+    /// The maximum number of steps in a run.
     pub steps: u32,
-    /// The most memory, in megabytes.
+    /// The memory limit, in megabytes.
     pub memory_mb: u32,
-    /// The state that the goal describes, in shorthand, if it is one.
+    /// The target state in shorthand, if the goal is to reach one.
     pub state: Option<String>,
 }
 
 impl Wanted {
-    /// The fewest gestures from the end of a recording to a goal, with as much room as a challenge has.
+    /// Requests the fewest moves from the end of a recording to a goal, within the bounds of a challenge.
     #[must_use]
     pub fn by_gestures(from: Recording, goal: String) -> Wanted {
         let bounds = Bounds::of(Grain::Gesture);
@@ -99,21 +104,18 @@ impl Wanted {
             entries: bounds.log_max,
             restarts: bounds.restarts_max,
             held: bounds.messages_max,
-            steps: 60,
-            memory_mb: 500,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
             state: None,
         }
     }
 
-    /// A run that leads to this state.
-    ///
-    /// # Errors
-    /// A sentence that says why it can't be looked for.
+    /// Requests a run to a state typed in shorthand. An error is a message for the user.
     pub fn state(text: &str) -> Result<Wanted, String> {
         Wanted::exactly(&notation::parse(text)?, text)
     }
 
-    /// A run to a state with nothing left out, which fits what was typed.
+    /// Requests a run to `states`, the fully specified form of the typed `text`.
     fn exactly(states: &[Shorthand], text: &str) -> Result<Wanted, String> {
         let goal = explore::goal_of(states)?.to_string();
         let (terms, entries) = explore::extent(states);
@@ -127,35 +129,37 @@ impl Wanted {
             entries,
             restarts: 2,
             held: 1,
-            steps: 60,
-            memory_mb: 500,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
             state: Some(text.to_owned()),
         })
     }
 }
 
-/// Does it. Runs in the worker.
-pub fn run(job: Job, files: &[File], tell: &dyn Fn(News)) {
+/// Runs a job in the worker. `report` gets each progress update, and then the result.
+pub fn run(job: Job, files: &[File], report: &dyn Fn(News)) {
     let result = match job {
-        Job::Search(wanted) => search(&wanted, tell),
-        Job::Shrink(recording, property) => shrink(&recording, property, tell),
-        Job::Hunt(storms) => hunting::go(&storms, tell),
-        Job::Export(order) => write::write(&order, tell),
-        Job::Judge(text, initial) => judge(&text, initial.as_deref(), tell),
-        Job::Open(goal) => open(files, goal.as_deref(), tell),
+        Job::Search(request) => search(&request, report),
+        Job::Shrink(recording, property) => shrink(&recording, property, report),
+        Job::Hunt(request) => hunting::go(&request, report),
+        Job::Export(order) => write::write(&order, report),
+        Job::Judge(text, initial) => judge(&text, initial.as_deref(), report),
+        Job::Open(goal) => open(files, goal.as_deref(), report),
         Job::Sheet(state) => teaching::sheet(&state),
         Job::Servers => teaching::servers(files),
-        Job::Grade(name, lesson, address) => teaching::grade(&name, &lesson, address.as_deref(), files, tell),
+        Job::Grade(name, lesson, address) => {
+            teaching::grade(&name, &lesson, address.as_deref(), files, report)
+        }
         Job::Lesson(text) => Ok(teaching::check(&text)),
         Job::Measure(text, setting, first) => measuring::run_trials(&text, setting, first),
     };
-    tell(result.unwrap_or_else(News::Failed));
+    report(result.unwrap_or_else(News::Failed));
 }
 
-/// The run that is searched from: at rest, since steps are made by hand.
-fn begin(wanted: &Wanted) -> Result<Run, String> {
-    let Some(recording) = &wanted.from else {
-        return explore::fresh(wanted.servers, wanted.rules_off).map_err(|error| error.to_string());
+/// Returns the run from which a search starts, brought to rest because the search makes every step itself.
+fn begin(request: &Wanted) -> Result<Run, String> {
+    let Some(recording) = &request.from else {
+        return explore::fresh(request.servers, request.rules_off).map_err(|error| error.to_string());
     };
     let run = Run::replay(recording).map_err(|error| error.to_string())?;
     explore::at_rest(&run).map_err(sentence)
@@ -165,109 +169,129 @@ fn not_a_goal(why: impl Into<Arg>) -> String {
     say!("run-goal", why = why.into()).into()
 }
 
-fn search(wanted: &Wanted, tell: &dyn Fn(News)) -> Result<News, String> {
-    let Some(text) = &wanted.state else { return search_for(wanted, &[], None, tell) };
+/// Runs a search job. For a typed state, first tries to refute it or to construct a run without searching.
+fn search(request: &Wanted, report: &dyn Fn(News)) -> Result<News, String> {
+    let Some(text) = &request.state else { return search_for(request, &[], None, report) };
+
     let pattern = Pattern::parse(text)?;
     let explore::Answer { state, steps, objections, choices, .. } = explore::answer(&pattern);
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
-    let news = match objections.first() {
+
+    let update = match objections.first() {
         Some(why) => News::NotFound(format!(
             "{} {}",
             say!("panel-state-reasons"),
             pattern.with_labels(&why.to_string())
         )),
         None => search_for(
-            &Wanted { from: wanted.from.clone(), ..Wanted::exactly(&state, text)? },
+            &Wanted { from: request.from.clone(), ..Wanted::exactly(&state, text)? },
             &state,
             steps,
-            tell,
+            report,
         )?,
     };
-    Ok(match news {
+
+    Ok(match update {
         News::Found(found) => News::Found(Box::new(Found { choices, ..*found })),
         News::NotFound(why) => News::NotFound([vec![why], choices].concat().join(" ")),
         other => other,
     })
 }
 
-/// Searches, unless the steps to a state are known already.
+/// Searches for the goal unless its steps are `known`, and replays the steps into a captioned recording.
 fn search_for(
-    wanted: &Wanted,
+    request: &Wanted,
     state: &[Shorthand],
     known: Option<Vec<Gesture>>,
-    tell: &dyn Fn(News),
+    report: &dyn Fn(News),
 ) -> Result<News, String> {
-    let goal = wanted.goal.parse::<Goal>().map_err(|why| not_a_goal(why.to_string()))?;
+    let goal = request.goal.parse::<Goal>().map_err(|why| not_a_goal(why.to_string()))?;
     goal.fits_search().map_err(not_a_goal)?;
-    let run = begin(wanted)?;
-    let grain = if wanted.messages { Grain::Message } else { Grain::Gesture };
-    let from = Model::of(run.world(), run.checker());
-    let highest = from.servers.iter().map(|server| server.node.term().0).max().unwrap_or(0);
-    let longest = from.servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
-    let bounds = Bounds {
-        term_max: highest + wanted.terms,
-        log_max: longest + wanted.entries,
-        restarts_max: wanted.restarts,
-        messages_max: wanted.held,
-        ..Bounds::of(grain)
-    };
-    let search = Search {
-        from,
-        rules: run.world().rules(),
-        bounds,
-        steps_max: wanted.steps,
-        bytes_max: u64::from(wanted.memory_mb) << 20,
-        ..Search::new(wanted.servers, grain, goal)
-    };
-    let (gestures, states) = match known {
-        Some(gestures) => (gestures, None),
+    let run = begin(request)?;
+    let granularity = if request.messages { Grain::Message } else { Grain::Gesture };
+    let search = configure_search(request, &run, granularity, goal);
+
+    let (steps, states) = match known {
+        Some(steps) => (steps, None),
         None => {
-            let report = |at: &explore::Progress| {
-                tell(News::Progress(Progress { states: at.states, depth: at.depth }))
-            };
             let found = explore::search(&search, |progress| {
-                report(progress);
+                report(progress_update(progress));
                 true
             });
-            report(&found.progress);
-            let Some(gestures) = found.run.clone() else {
+            report(progress_update(&found.progress));
+
+            let Some(steps) = found.run.clone() else {
                 return Ok(News::NotFound(not_found(&search, &found)));
             };
-            (gestures, Some(found.progress.states))
+            (steps, Some(found.progress.states))
         }
     };
-    let (from, mut marks) = (run.world().events(), Vec::new());
-    let run = explore::arrive(run, state, grain, &gestures, |run, step| {
+
+    let from = run.world().events();
+    let mut marks = Vec::new();
+    let run = explore::arrive(run, state, granularity, &steps, |run, step| {
         marks.push(Caption { until: run.world().events(), text: format!("{step}{}", say!("full-stop")) });
     })
     .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
     Ok(News::Found(Box::new(Found { recording: run.recording(), marks, from, states, choices: Vec::new() })))
 }
 
-/// The most recordings that are tried.
-const REPLAYS_MAX: u32 = 20_000;
+/// Builds the search from a run's state. The request's limits on terms and entries are relative to that state.
+fn configure_search(request: &Wanted, run: &Run, granularity: Grain, goal: Goal) -> Search {
+    let from = Model::of(run.world(), run.checker());
+    let highest_term = from.servers.iter().map(|server| server.node.term().0).max().unwrap_or(0);
+    let longest_log = from.servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
+    let bounds = Bounds {
+        term_max: highest_term + request.terms,
+        log_max: longest_log + request.entries,
+        restarts_max: request.restarts,
+        messages_max: request.held,
+        ..Bounds::of(granularity)
+    };
 
-fn shrink(recording: &Recording, property: Property, tell: &dyn Fn(News)) -> Result<News, String> {
-    let mut told = usize::MAX;
+    Search {
+        from,
+        rules: run.world().rules(),
+        bounds,
+        steps_max: request.steps,
+        bytes_max: u64::from(request.memory_mb) << 20,
+        ..Search::new(request.servers, granularity, goal)
+    }
+}
+
+fn progress_update(progress: &explore::Progress) -> News {
+    News::Progress(Progress { states: progress.states, depth: progress.depth })
+}
+
+/// The maximum number of replays while shrinking.
+const REPLAYS_MAX: u32 = 20_000;
+/// While shrinking finds nothing smaller, progress is reported once in this many replays.
+const REPORT_EVERY_REPLAYS: u32 = 16;
+
+fn shrink(recording: &Recording, property: Property, report: &dyn Fn(News)) -> Result<News, String> {
+    let mut reported_actions = usize::MAX;
     let shrunk = explore::shrink(recording, &Target::Property(property), REPLAYS_MAX, |best, replays| {
         let actions = best.actions.len();
-        // Few messages: each is drawn.
-        if actions != told || replays.is_multiple_of(16) {
-            told = actions;
-            tell(News::Shrinking(Shrunk { actions, replays }));
+        // Report sparingly, since the page renders every update.
+        if actions != reported_actions || replays.is_multiple_of(REPORT_EVERY_REPLAYS) {
+            reported_actions = actions;
+            report(News::Shrinking(Shrunk { actions, replays }));
         }
         true
     });
+
     let explore::Shrunk { recording, replays, .. } = shrunk.map_err(|error| error.to_string())?;
     let shrunk = Shrunk { actions: recording.actions.len(), replays };
     Ok(News::Shrunk(Box::new(recording), shrunk))
 }
 
-/// Why a search ended without a run, and what to do.
+/// Explains why a search found no run, and which bounds to change.
 fn not_found(search: &Search, found: &explore::Found) -> String {
-    let (states, steps) = (found.progress.states, found.progress.depth);
+    let states = found.progress.states;
+    let steps = found.progress.depth;
     let bounds: Vec<Said> =
         explore::advice(search, found).into_iter().map(|(bound, _)| field_of(bound)).collect();
+
     match (found.ended, bounds.is_empty()) {
         (Ended::Found | Ended::Exhausted, true) => say!("run-search-no", states),
         (Ended::Found | Ended::Exhausted, false) => {
@@ -283,7 +307,7 @@ fn not_found(search: &Search, found: &explore::Found) -> String {
     .into()
 }
 
-/// What the page's form calls a bound.
+/// Returns a bound's label in the search form.
 fn field_of(bound: Bound) -> Said {
     let bound = match bound {
         Bound::Terms => "terms",
@@ -305,8 +329,8 @@ mod tests {
         Wanted { memory_mb: 0, ..Wanted::by_gestures(from, "leaders = 3".into()) }
     }
 
-    fn why_not(wanted: &Wanted) -> String {
-        match search(wanted, &drop) {
+    fn why_not(request: &Wanted) -> String {
+        match search(request, &drop) {
             Ok(News::NotFound(why)) | Err(why) => why,
             other => panic!("{other:?}"),
         }
@@ -338,13 +362,13 @@ mod tests {
 
     #[test]
     fn steps_that_do_not_fit_their_start_are_reported_as_a_bug() {
-        // The way to a state begins with servers that are up.
+        // A constructed run assumes that all servers are up.
         let mut run = explore::fresh(3, Rules::ALL_ON).unwrap();
         for server in crate::raft::ServerId::first(3) {
             run.act(crate::sim::Action::Crash { server }).unwrap();
         }
-        let wanted = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
-        let why = why_not(&Wanted { from: Some(run.recording()), ..wanted });
+        let request = Wanted::state("S1:L1 / S2:F1 / S3:F1").unwrap();
+        let why = why_not(&Wanted { from: Some(run.recording()), ..request });
         assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
     }
 }

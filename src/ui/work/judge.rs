@@ -1,4 +1,4 @@
-//! A history of clients' operations, judged in the worker.
+//! The job that checks a history of client operations for linearizability.
 
 use super::news::{Judged, Judging, News};
 use crate::check::linearizability::{Bounds, Verdict, judge as search};
@@ -6,40 +6,51 @@ use crate::i18n::say;
 use crate::import::history::read_from;
 use crate::layout::history::{drawing, picture, svg};
 
-/// The most memory of the search, in bytes. The command line allows more.
+/// The memory limit of the check, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;
 /// How many steps, or keys, pass between two progress reports.
 const TELL_EVERY: u64 = 200_000;
 const KEYS_EVERY: usize = 64;
 
-/// Judges a history: tells how far it is, and at last what came of it, with a picture.
-///
-/// # Errors
-/// A sentence, when it can't be read.
-pub fn judge(text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
-    judge_within(BYTES_MAX, text, initial, tell)
+/// Checks a history while reporting progress, and returns the verdict with a diagram. Fails if the history
+/// cannot be parsed.
+pub fn judge(text: &str, initial: Option<&str>, report: &dyn Fn(News)) -> Result<News, String> {
+    judge_within(BYTES_MAX, text, initial, report)
 }
 
-fn judge_within(bytes: u64, text: &str, initial: Option<&str>, tell: &dyn Fn(News)) -> Result<News, String> {
+fn judge_within(
+    bytes: u64,
+    text: &str,
+    initial: Option<&str>,
+    report: &dyn Fn(News),
+) -> Result<News, String> {
     let account =
         read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
-    let mut told = Judging::default();
+
+    let mut reported = Judging::default();
     let judgement = search(&account.history, Bounds { bytes, ..Bounds::default() }, |at| {
-        if at.steps >= told.steps + TELL_EVERY || at.judged >= told.judged + KEYS_EVERY || told.keys == 0 {
-            told = Judging { judged: at.judged, keys: at.keys, steps: at.steps };
-            tell(News::Judging(told));
+        if at.steps >= reported.steps + TELL_EVERY
+            || at.judged >= reported.judged + KEYS_EVERY
+            || reported.keys == 0
+        {
+            reported = Judging { judged: at.judged, keys: at.keys, steps: at.steps };
+            report(News::Judging(reported));
         }
         true
     });
+
     let shown = picture(&account, &judgement);
-    let (drawing, file) = (drawing(&shown), svg(&shown));
+    let drawing = drawing(&shown);
+    let file = svg(&shown);
     let undecided = judgement.verdict == Verdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
+
     let mut notes = vec![String::from(say!("history-operations", count = account.places.len()))];
     let stuck_at = shown.stuck_at();
     notes.extend(shown.notes);
     let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && initial.is_none();
     notes.extend(is_assumed.then(|| say!("history-assumed-empty").into()));
+
     let reason = shown.reason.or(undecided);
     Ok(News::Judged(Box::new(Judged { title: shown.title, reason, notes, drawing, stuck_at, file })))
 }
@@ -51,9 +62,9 @@ mod tests {
     use std::fmt::Write;
 
     fn judged(text: &str) -> (Vec<News>, Result<News, String>) {
-        let news = RefCell::new(Vec::new());
-        let result = judge(text, None, &|told| news.borrow_mut().push(told));
-        (news.into_inner(), result)
+        let update = RefCell::new(Vec::new());
+        let result = judge(text, None, &|reported| update.borrow_mut().push(reported));
+        (update.into_inner(), result)
     }
 
     #[test]
@@ -74,7 +85,8 @@ mod tests {
     fn on_the_way_it_says_how_far_it_is() {
         let mut text = String::new();
         for at in 0..20_000 {
-            let (key, call) = (at % 500, 10 * at);
+            let key = at % 500;
+            let call = 10 * at;
             let _ = writeln!(
                 text,
                 r#"{{"client":1,"key":"{key}","op":"put","value":"{at}","ok":true,"call":{call},"ret":{}}}"#,
@@ -85,7 +97,7 @@ mod tests {
         assert!(matches!(result, Ok(News::Judged(_))), "{result:?}");
         let keys: Vec<usize> = news
             .iter()
-            .map(|news| if let News::Judging(at) = news { at.judged } else { panic!("{news:?}") })
+            .map(|news| if let News::Judging(at) = news { at.judged } else { panic!("{update:?}") })
             .collect();
         assert!(keys.len() > 3 && keys.is_sorted(), "{keys:?}");
     }

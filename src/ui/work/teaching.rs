@@ -10,7 +10,8 @@ use crate::sim::notation::Pattern;
 use std::cell::Cell;
 use web_sys::File;
 
-/// A row for each question, with its answers after it. The remarks are the assumptions, and then the steps of a run.
+/// Builds an answer sheet: one row per question, followed by its answers. The remarks are the assumptions,
+/// and then the steps of a run.
 pub fn sheet(state: &str) -> Result<News, String> {
     let pattern = Pattern::parse_lenient(state)?;
     let sheet = AnswerSheet::of(&pattern);
@@ -19,7 +20,7 @@ pub fn sheet(state: &str) -> Result<News, String> {
     Ok(News::Table(rows.into(), [vec![sheet.assumptions().into()], steps].concat()))
 }
 
-/// What is wrong with a lesson.
+/// Lists the errors in a lesson.
 pub fn check(text: &str) -> News {
     let flaws =
         parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
@@ -32,15 +33,15 @@ pub fn grade(
     lesson: &str,
     address: Option<&str>,
     files: &[File],
-    tell: &dyn Fn(News),
+    report: &dyn Fn(News),
 ) -> Result<News, String> {
     let about = |file: &str, why: String| String::from(say!("grade-refused", file, why));
     let mut class = Class::new(name, lesson).map_err(|why| about(name, why))?;
     address.inspect(|address| class.set_address(address));
-    let told = Cell::new(0);
+    let reported = Cell::new(0);
     let progress = |percent: usize| {
-        if told.replace(percent) != percent {
-            tell(News::Reading { percent: percent as u32 });
+        if reported.replace(percent) != percent {
+            report(News::Reading { percent: percent as u32 });
         }
     };
     match files {
@@ -56,7 +57,8 @@ pub fn grade(
         }
     }
     let remarks = [vec![class.summary().into()], class.warnings(), class.statistics()].concat();
-    let (rows, most) = (class.table(), class.most_points());
+    let rows = class.table();
+    let most = class.most_points();
     Ok(News::Graded(Box::new(GradeSheet {
         rows,
         remarks,

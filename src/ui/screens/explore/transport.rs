@@ -1,4 +1,4 @@
-//! What lets time go by, and what can be done to the cluster.
+//! Explore's controls: playback, the clock, the speed, and the commands for the whole cluster.
 
 use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, Place};
@@ -31,7 +31,7 @@ pub fn Playback() -> Html {
     }
 }
 
-/// The same among the tools, where the term tape takes the bar's place.
+/// The playback controls while the tools are open. The term history replaces the time bar there.
 #[component]
 pub fn Transport() -> Html {
     html! {
@@ -43,15 +43,16 @@ pub fn Transport() -> Html {
     }
 }
 
-/// What can be done to the cluster as a whole.
+/// The write field, and the buttons that act on the whole cluster.
 #[component]
 pub fn Hands() -> Html {
     let page = use_page();
-    let (partition, tools) = (page.partition.is_some(), page.tools);
+    let partition = page.partition.is_some();
+    let tools = page.tools;
     let sensible = use_view(super::source::sensible);
     html! {
         <section class="hands" aria-label={say!("page-hands").to_string()}>
-            // Who chooses the sides of a partition does nothing else meanwhile.
+            // Hide the other controls while the user builds a partition.
             if partition {
                 <Sides key="partition" />
             } else {
@@ -68,7 +69,7 @@ pub fn Hands() -> Html {
     }
 }
 
-/// What can be done while the sides of a partition are chosen. Time stands still meanwhile.
+/// The controls for building a partition. They pause the run.
 #[component]
 fn Sides() -> Html {
     let tank = use_tank();
@@ -83,19 +84,21 @@ fn Sides() -> Html {
     }
 }
 
-/// The clock is written so often while time goes by, in real milliseconds: nobody reads faster.
+/// The interval between updates of the clock's text while playing, in real milliseconds. Faster would be
+/// unreadable.
 const READ_MS: f64 = 90.0;
 
 #[derive(Clone, PartialEq, Properties)]
 struct ClockProps {
-    /// Whether it shows fractions of a millisecond.
+    /// Whether to show fractions of a millisecond.
     exact: bool,
 }
 
-/// The virtual time.
+/// Shows the virtual time.
 #[component]
 fn Clock(props: &ClockProps) -> Html {
-    let (tank, exact) = (use_tank(), props.exact);
+    let tank = use_tank();
+    let exact = props.exact;
     let place = use_element(tank.clone(), move |element: Element| {
         let since_ms = Cell::new(READ_MS);
         tank.clone().on_frame(move |moment| {
@@ -119,7 +122,8 @@ fn Speed() -> Html {
     let oninput = clone!([tank], move |event: InputEvent| {
         tank.set_speed(math::pow(10.0, event.target_unchecked_into::<HtmlInputElement>().value_as_number()));
     });
-    let (low, high) = (math::log10(SPEED_MIN), math::log10(SPEED_MAX));
+    let low = math::log10(SPEED_MIN);
+    let high = math::log10(SPEED_MAX);
     let text = speed_text(speed);
     let toggle =
         move |_: MouseEvent| if automatic { tank.set_speed(speed) } else { tank.use_automatic_speed() };
