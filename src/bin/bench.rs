@@ -1,5 +1,5 @@
-//! Measurements of our own simulator, native. What is compared runs in turns, so that a busy machine
-//! disturbs everybody alike; figures are medians with the least and the greatest.
+//! Native benchmarks of the simulator. Compared variants run in turns, so that load on the machine affects
+//! them equally. Each figure is a median with its range.
 
 use std::collections::BTreeSet;
 use std::hint::black_box;
@@ -16,9 +16,9 @@ use wavetank::raft::{
 use wavetank::sim::{Brief, Event, Options, Purpose, Seed, Setup, World, draw};
 use wavetank::timeline::{Actor, Run, Start, Target, Timeline};
 
-/// Rounds; in each of them everybody runs once.
+/// How often each variant is measured.
 const ROUNDS: u64 = 9;
-/// States of each search.
+/// The number of states at which a search stops.
 const STATES: u64 = 3_000_000;
 /// Simulated seconds of each run.
 const SECONDS: u64 = 1500;
@@ -30,6 +30,7 @@ fn main() {
         Some("open") => return logs(),
         _ => {}
     }
+
     println!(
         "Five servers, election timeout 100–200 ms, heartbeat 50 ms, latency 10–15 ms, fsync 0.5–1.5 ms."
     );
@@ -49,11 +50,12 @@ fn setup(workload_every_us: u64, seed: u64) -> Setup {
     Setup { options: Options { workload_every_us, ..Options::raftscope() }, ..Setup::new(5, seed) }
 }
 
-/// Simulated seconds per second, by who looks on.
+/// Prints simulated seconds per real second, for each amount of checking and tracing.
 fn speed(workload: &str, every_us: u64) {
     const UNTIL_US: u64 = SECONDS * 1_000_000;
     let world = |seed| World::new(&setup(every_us, seed));
     let run = |seed| Run::new(&setup(every_us, seed)).expect("the setup makes a run");
+
     let mut speeds = [const { Vec::new() }; 4];
     for seed in 0..ROUNDS {
         let mut unobserved = world(seed);
@@ -67,12 +69,14 @@ fn speed(workload: &str, every_us: u64) {
             timed(|| digested.run_until(UNTIL_US)),
             timed(|| traced.run_until(UNTIL_US)),
         ];
+
         assert_eq!(traced.violations(), []);
         assert_eq!(unobserved.events(), traced.world().events(), "whoever looks on changes nothing");
         for (speeds, seconds) in speeds.iter_mut().zip(seconds) {
             speeds.push(SECONDS as f64 / seconds);
         }
     }
+
     println!("| {workload} | simulated seconds per second | × |\n|---|---:|---:|");
     let lookers = [
         "nobody looks on",
@@ -87,7 +91,7 @@ fn speed(workload: &str, every_us: u64) {
     println!();
 }
 
-/// What a decision costs: one follower hears heartbeats.
+/// Prints the cost of recording guards, measured on a follower that receives heartbeats.
 fn guards() {
     const STEPS: u32 = 500_000;
     let (mut unobserved, mut observed) = (Vec::new(), Vec::new());
@@ -97,6 +101,7 @@ fn guards() {
         observed.push(nanoseconds(STEPS, &mut guards, Vec::clear));
     }
     nanoseconds(1, &mut guards, |_| {});
+
     let ratios: Vec<f64> = observed.iter().zip(&unobserved).map(|(with, without)| with / without).collect();
     println!("| a follower hears a heartbeat | ns | × |\n|---|---:|---:|");
     println!("| unobserved | {} | 1.00 |", spread(&unobserved, 1));
@@ -108,7 +113,7 @@ fn guards() {
     );
 }
 
-/// Nanoseconds for each heartbeat that a follower hears.
+/// Returns the nanoseconds that a follower takes to handle one heartbeat.
 fn nanoseconds<O: Observer>(steps: u32, observer: &mut O, mut after: impl FnMut(&mut O)) -> f64 {
     let [leader, follower] = [1, 2].map(|n| ServerId::new(n).expect("there are nine"));
     let disk = Durable::new(Configuration::of_first(5));
@@ -123,6 +128,7 @@ fn nanoseconds<O: Observer>(steps: u32, observer: &mut O, mut after: impl FnMut(
         round: Round(0),
     };
     let heartbeat = Message { from: leader, to: follower, term: Term(0), body: heartbeat };
+
     let seconds = timed(|| {
         for _ in 0..steps {
             let input = Input::Received(black_box(heartbeat.clone()));
@@ -134,11 +140,12 @@ fn nanoseconds<O: Observer>(steps: u32, observer: &mut O, mut after: impl FnMut(
     seconds * 1e9 / f64::from(steps)
 }
 
-/// Bytes of an event in the trace. What messages carry is shared with the log, and not counted; what events share
-/// among themselves is counted once.
+/// Prints the mean size of a trace event. Entries in messages are shared with the log and not counted; data
+/// that several events share is counted once.
 fn bytes(workload: &str, every_us: u64) {
     let mut run = Run::new(&setup(every_us, 1)).expect("the setup makes a run");
     run.run_until(60_000_000);
+
     let mut seen = BTreeSet::new();
     let mut once = |place: *const u8, size: usize| if seen.insert(place) { size } else { 0 };
     let mut bytes = 0;
@@ -149,6 +156,7 @@ fn bytes(workload: &str, every_us: u64) {
             bytes += once(Arc::as_ptr(brief).cast(), size_of::<Brief>());
         }
     }
+
     let guards: usize = run.events().iter().map(|event| event.guards.len()).sum();
     let count = run.events().len();
     println!(
@@ -159,7 +167,7 @@ fn bytes(workload: &str, every_us: u64) {
     );
 }
 
-/// What a clone of a world costs, and of its checker, by the length of the servers' logs.
+/// Prints the time to clone a world and its checker, for several log lengths.
 fn clones() {
     let lengths = [100, 1_000, 10_000];
     let runs = lengths.map(|length| {
@@ -190,7 +198,7 @@ fn clones_of<T: Clone>(what: &str, lengths: [u64; 3], originals: [&T; 3]) {
     }
 }
 
-/// How long it takes to go to another moment of a run of five busy servers.
+/// Prints the time to seek in a run of five busy servers.
 fn seeks() {
     const SEEKS: u64 = 1000;
     println!(
@@ -202,7 +210,7 @@ fn seeks() {
         let events = timeline.events_known();
         let mut times = [const { Vec::new() }; 3];
         for n in 0..SEEKS {
-            // Anywhere, back by one event, and a little way.
+            // Three targets: a random event, the event before it, and one nearby.
             let far = draw(Seed(1), Purpose::Latency, 0, 0, n) % events;
             let near = (far + draw(Seed(2), Purpose::Latency, 0, 0, n) % 1000).saturating_sub(500);
             for (times, to) in times.iter_mut().zip([far, far.saturating_sub(1), near.min(events)]) {
@@ -210,6 +218,7 @@ fn seeks() {
                 times.push(seconds * 1e3);
             }
         }
+
         for (name, mut times) in ["anywhere", "back by one event", "within 500 events"].iter().zip(times) {
             times.sort_by(f64::total_cmp);
             let [p50, p95, most] =
@@ -219,7 +228,7 @@ fn seeks() {
     }
 }
 
-/// Distinct states that a search sees in a second: all of Figure 2 within small bounds, no run to find.
+/// Prints the distinct states per second of a search over correct Raft, which finds no violation.
 fn searches() {
     println!("| search, three servers | states | distinct states per second |\n|---|---:|---:|");
     let goal: Goal = "violated".parse().expect("it is a goal");
@@ -248,17 +257,19 @@ fn searches() {
     }
 }
 
-/// How long it takes from a log that etcd wrote to what the page shows of it.
+/// Prints the time to import an etcd log, from its bytes to the view that the page draws.
 fn logs() {
     const BYTES: usize = 100_000_000;
     const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/foreign/etcd-3.5.1/replaced/n1.log.gz");
     let packed = std::fs::read(FILE).expect("the file is there");
     // `gzip -n` writes 10 bytes before the data and 8 after it.
     let log = miniz_oxide::inflate::decompress_to_vec(&packed[10..packed.len() - 8]).expect("it is packed");
+
     // Each copy gets a year of its own: lines that are repeated exactly would be read once.
     let log = String::from_utf8_lossy(&log);
     let copies = (2026..).take(BYTES / log.len()).map(|year| log.replace("2026-", &format!("{year}-")));
     let log = copies.collect::<String>().into_bytes();
+
     let seconds: Vec<f64> = (0..ROUNDS)
         .map(|_| {
             timed(|| {
@@ -269,20 +280,21 @@ fn logs() {
             })
         })
         .collect();
+
     println!(
         "\n| 100 MB of a log of etcd 3.5 | seconds |\n|---|---:|\n| read, judged and told | {} |",
         spread(&seconds, 2)
     );
 }
 
-/// Seconds that this takes.
+/// Returns the seconds that `work` takes.
 fn timed(work: impl FnOnce()) -> f64 {
     let start = Instant::now();
     work();
     start.elapsed().as_secs_f64()
 }
 
-/// The median with the least and the greatest.
+/// Formats the median, the minimum and the maximum.
 fn spread(numbers: &[f64], digits: usize) -> String {
     let mut sorted = numbers.to_vec();
     sorted.sort_by(f64::total_cmp);

@@ -13,13 +13,15 @@ use wavetank_guest::{Program, Suite};
 const STEP_LIMIT: Duration = Duration::from_secs(2);
 
 thread_local! {
-    /// `ask` and `tell` of the job under way. JavaScript's functions can't be part of a [`Program`].
+    /// The `ask` and `progress` callbacks of the current job. JavaScript's functions can't be part of a
+    /// [`Program`].
     static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
     static LAST_TOLD: Cell<Option<Done>> = const { Cell::new(None) };
-    /// It outlives a job, so that a run that is watched can go on.
+    /// The test suite outlives a job, so that a later job can continue the run that the learner is watching.
     static SUITE: Suite<'static> = Suite::new(&|| Ok(Box::new(Learner)), STEP_LIMIT, 1).stopping_early();
 }
 
+/// The learner's server, reached through the `ask` callback.
 struct Learner;
 
 impl Program for Learner {
@@ -39,8 +41,8 @@ fn tell(done: Done) {
     }
 }
 
-/// Does a job in the language of the catalogue `words`. `ask` answers a line of the protocol, or gives nothing if
-/// the step does not end. `progress` hears how far the job is.
+/// Runs a job, with messages from the catalogue `words`. `ask` answers one line of the protocol, and returns
+/// no string if the step times out. `progress` receives the progress as JSON.
 ///
 /// # Errors
 /// When the job can't be read.

@@ -1,9 +1,10 @@
-//! Where a lesson is: a teacher's file, or the address at which students opened it.
+//! Normalises the path of a lesson, so that a teacher's file can be compared with the address that students
+//! opened.
 
 /// The folder of a published site that has the teacher's files.
 const COURSE: &str = "course";
 
-/// A path without what differs between two copies of one lesson: language, ending and Unicode form.
+/// A lesson's path in Unicode form NFC, without its language suffix and file extension.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Address {
     pub(super) folders: Vec<String>,
@@ -22,7 +23,7 @@ impl Address {
         Address { folders, stem }
     }
 
-    /// Its folders as they are in the teacher's own folder.
+    /// Returns the folders without the leading `course` that publishing adds.
     pub(super) fn folders_in_course(&self) -> &[String] {
         &self.folders[usize::from(self.folders.first().is_some_and(|first| first == COURSE))..]
     }
@@ -34,7 +35,7 @@ fn composed(text: &str) -> String {
     unicode_normalization::UnicodeNormalization::nfc(text).collect()
 }
 
-/// The same with the tables that JavaScript has already.
+/// The text in Unicode's form NFC, using JavaScript's built-in tables.
 #[cfg(target_arch = "wasm32")]
 fn composed(text: &str) -> String {
     js_sys::JsString::from(text).normalize("NFC").into()

@@ -6,11 +6,12 @@ use crate::import;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rawzip::{CompressionMethod, ZipArchive};
 
-/// The largest archive, and the most that all archives of a class may unpack to, in bytes.
+/// The size of the largest archive, in bytes.
 pub const ARCHIVE_MAX: u64 = 200_000_000;
+/// The most bytes that all archives of a class may unpack to.
 pub(super) const UNPACKED_MAX: u64 = 500_000_000;
 
-/// The upper half of code page 437, in which archives without Unicode have their names, as far as it has letters.
+/// The letters in the upper half of code page 437, the encoding of file names in older archives.
 const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
 
 /// A file in an archive.
@@ -23,7 +24,7 @@ pub(super) struct Entry<'a> {
     data: &'a [u8],
 }
 
-/// Whether a file begins as an archive does.
+/// Whether the bytes begin with a zip signature.
 #[must_use]
 pub fn is_zip(head: &[u8]) -> bool {
     head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
@@ -38,7 +39,8 @@ pub(super) fn is_system_file(path: &str) -> bool {
     path.split('/').any(is_system)
 }
 
-/// At most so many files, by their paths, and the number of system files, which are left out.
+/// Returns an archive's files sorted by path, and the number of system files that were skipped. Fails if
+/// there are none, or more than `most`.
 pub(super) fn entries(bytes: &[u8], most: usize) -> Result<(Vec<Entry<'_>>, usize), Said> {
     let damaged = |_| say!("grade-zip-damaged");
     let archive = ZipArchive::from_slice(bytes).map_err(damaged)?;
@@ -53,6 +55,7 @@ pub(super) fn entries(bytes: &[u8], most: usize) -> Result<(Vec<Entry<'_>>, usiz
         if entries.len() == most {
             return Err(say!("grade-too-many", most));
         }
+
         let range = archive.get_entry(record.wayfinder()).map(|entry| entry.compressed_data_range());
         let data = range
             .ok()
@@ -66,6 +69,7 @@ pub(super) fn entries(bytes: &[u8], most: usize) -> Result<(Vec<Entry<'_>>, usiz
             data: data.unwrap_or_default(),
         });
     }
+
     if count < archive.entries_hint() {
         return Err(say!("grade-zip-damaged"));
     }
@@ -77,7 +81,7 @@ fn path(bytes: &[u8]) -> String {
     let letter = |byte: &u8| {
         byte.checked_sub(128).map_or(Some(char::from(*byte)), |upper| CP437.chars().nth(upper.into()))
     };
-    // In another code page, a name can't be read, but it stays different from all others.
+    // A name in an unknown code page is percent-encoded, so that it stays unique.
     let legacy = || {
         bytes.iter().map(letter).collect::<Option<String>>().unwrap_or_else(|| {
             bytes

@@ -18,7 +18,7 @@ pub(super) fn write(table: &[Vec<String>]) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// A text that no spreadsheet takes for a formula.
+/// Prefixes an apostrophe to a text that a spreadsheet would run as a formula.
 pub(super) fn plain(text: &str) -> String {
     let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
     if formula { format!("'{text}") } else { text.to_owned() }

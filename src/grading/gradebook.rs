@@ -10,20 +10,20 @@ use crate::i18n::{Said, say};
 /// A file, and its points if it was graded.
 pub type Mark<'a> = (&'a str, Option<u32>);
 
-/// What a platform imports.
+/// A CSV file of marks that a learning platform imports.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Gradebook {
     /// The file's text.
     pub csv: String,
-    /// How many students it has.
+    /// The number of students in the file.
     pub students: usize,
-    /// Who is not in it, and why.
+    /// A message for each student or file that was left out.
     pub left_out: Vec<Said>,
 }
 
 impl Gradebook {
-    /// For an assignment with that title, in which `most` points can be earned.
+    /// Builds the file for an assignment in which `most` points can be earned.
     #[must_use]
     pub fn new(platform: Platform, title: &str, most: u32, marks: &[Mark]) -> Gradebook {
         let mut students: Vec<(Submitter, Vec<u32>)> = Vec::new();
@@ -38,6 +38,7 @@ impl Gradebook {
                 None => students.push((student, Vec::from_iter(*points))),
             }
         }
+
         let mut table = head(platform, title, most);
         let heads = table.len();
         for (Submitter { id, name }, all) in students {

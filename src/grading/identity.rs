@@ -1,7 +1,7 @@
-//! Which progress in a student's file is work on the lesson that is graded.
+//! Finds the work on the graded lesson among all lessons in a student's progress file.
 //!
-//! A version alone does not tell: the students' version leaves out words and keys, so all quizzes of one shape share it. Work that
-//! is stored under different addresses is therefore never merged.
+//! The version hash is not enough: that of the students' copy omits prose and answer keys, so all quizzes of
+//! one shape share it. Work stored under different addresses is therefore never merged.
 
 use super::address::Address;
 use crate::i18n::{Said, all, say};
@@ -26,34 +26,35 @@ const RELEASED: &str = "\
 pub(super) struct Identity {
     /// The teacher's file, or where students opened the lesson.
     file: Address,
-    /// Whether `file` is known to be the latter.
+    /// Whether `file` is the address that students opened.
     is_published: bool,
-    /// Its version, and that of the students' copy.
+    /// The lesson's version, and that of the students' copy.
     versions: [String; 2],
-    /// As a lesson that was opened from a file or a link: its name, that of the students' copy, and what follows its version.
+    /// The names that the lesson and the students' copy get when opened from a file or a link.
     own_names: Vec<String>,
+    /// The suffix of a stored version that is derived from the title.
     title: String,
 }
 
-/// How surely some work is on this lesson, from least to most.
+/// How closely stored progress matches the graded lesson, from weakest to strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likeness {
-    /// It has the file's name, but in another folder.
+    /// The same file name, in another folder.
     Elsewhere,
-    /// It has the file's name or the title, and nothing speaks against it.
+    /// The same file name or title, with no folder to compare.
     Namesake,
-    /// It shares this many folders with the file.
+    /// The same file name, and this many matching parent folders.
     Folders(usize),
-    /// It has the address, or the whole text.
+    /// The same address, or the same full text.
     Same,
 }
 
 /// A student's work on the lesson.
 pub(super) struct FoundWork {
     pub(super) progress: Progress,
-    /// What the teacher should know about how it was recognised.
+    /// A note for the teacher if the match is uncertain.
     pub(super) doubt: Option<Said>,
-    /// Whether it was recognised by the file's name alone, which another lesson of the course may have too.
+    /// Whether only the file name matched, which another lesson of the course may share.
     pub(super) is_by_name: bool,
 }
 
@@ -62,7 +63,7 @@ fn stem(path: &str) -> String {
     Address::of(path).stem
 }
 
-/// The name and the version of some progress. Release 53864b0 stored no version.
+/// Splits `name@version`. Release 53864b0 stored no version.
 fn parts(stored: &str) -> (&str, Option<&str>) {
     let name = unversioned(stored);
     (name, stored.get(name.len() + 1..))
@@ -105,6 +106,7 @@ impl Identity {
         if let Some((_, why)) = saved.unread().find(|(stored, _)| is_this(stored)) {
             return Err(say!("grade-unread", why));
         }
+
         let lessons = &saved.record.lessons;
         let alike: Vec<(Likeness, &Progress)> = lessons
             .iter()
@@ -113,11 +115,13 @@ impl Identity {
         let Some(best) = alike.iter().map(|(likeness, _)| *likeness).max() else {
             return self.find_by_runs(lessons, assignment);
         };
+
         let works = by_address(alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one));
         if best == Likeness::Elsewhere {
             let names = all(works.iter().map(|work| unversioned(&work.lesson)));
             return Err(say!("grade-other-folder", names, is_published = self.is_published));
         }
+
         let progress = sole(works, assignment)?;
         let has_namesake =
             best > Likeness::Namesake && alike.iter().any(|(likeness, _)| *likeness == Likeness::Namesake);
@@ -129,7 +133,8 @@ impl Identity {
         })
     }
 
-    /// Release 53864b0 knew a teacher's lesson only by its whole text.
+    /// Finds work by whether its runs fit the lesson. Release 53864b0 named a teacher's lesson after its
+    /// whole text, so any edit changes the name.
     fn find_by_runs(&self, lessons: &[Progress], assignment: &Assignment) -> Result<FoundWork, Said> {
         let is_old_own = |one: &&Progress| one.lesson.starts_with(OWN) && parts(&one.lesson).1.is_none();
         let works = by_address(
@@ -145,7 +150,8 @@ impl Identity {
         })
     }
 
-    /// `None` if progress under that name is not of this lesson. `fits` is whether what it records could be.
+    /// Rates the progress stored under a name; `None` if it belongs to another lesson. `fits` is whether its
+    /// content suits this lesson.
     fn likeness(&self, stored: &str, fits: bool) -> Option<Likeness> {
         let (name, version) = parts(stored);
         if name.starts_with(OWN) {
@@ -153,11 +159,13 @@ impl Identity {
             let is_same = self.own_names.iter().any(|own| own == name);
             return is_same.then_some(Likeness::Same).or(has_title.then_some(Likeness::Namesake));
         }
+
         let released = || RELEASED.split(' ').map(parts).find(|(released, _)| *released == name);
         let has_steps = match version {
             Some(_) => self.has_version(version),
             None => released().map_or(fits, |(_, version)| self.has_version(version)),
         };
+
         let address = Address::of(name);
         (has_steps && address.stem == self.file.stem).then(|| match address.folders_in_course() {
             _ if address == self.file => Likeness::Same,
@@ -183,7 +191,8 @@ impl Identity {
     }
 }
 
-/// The work at each address. A student may have worked there on the lesson and on the students' copy; the first answer counts.
+/// Merges progress that has the same address. If a student did both the lesson and the students' copy there,
+/// the first answer counts.
 fn by_address<'a>(all: impl Iterator<Item = &'a Progress>) -> Vec<Progress> {
     let mut works: Vec<Progress> = Vec::new();
     for one in all {
@@ -196,7 +205,7 @@ fn by_address<'a>(all: impl Iterator<Item = &'a Progress>) -> Vec<Progress> {
     works
 }
 
-/// One of several pieces of work that may each be the one, if it makes no difference which.
+/// Returns one of the candidates if all earn the same grade, and otherwise an error.
 fn sole(mut works: Vec<Progress>, assignment: &Assignment) -> Result<Progress, Said> {
     let differ = works.windows(2).any(|pair| assignment.grade(&pair[0]) != assignment.grade(&pair[1]));
     let count = works.len();

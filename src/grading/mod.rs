@@ -35,24 +35,25 @@ use address::Address;
 use identity::{FoundWork, Identity};
 use walk::{Totals, Walk};
 
-/// The most addresses that are remembered of a class.
+/// The maximum length of [`Class::addresses`].
 const ADDRESSES_MAX: usize = 100;
 
-/// What came of a file.
+/// The result of grading one file.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Row {
-    /// Its path, without the ending `.json`.
+    /// The file's path, without the extension `.json`.
     pub file: String,
     /// The name or ID that the student has typed.
     pub student: String,
-    /// Its grade, if it has work on this lesson.
+    /// The grade, if the file has work on this lesson.
     pub grade: Option<Grade>,
-    /// Why it has none, or what else the teacher should know.
+    /// Why the file has no grade, or other notes for the teacher.
     pub notes: Vec<String>,
-    /// Whether it is neither progress nor named like it, as a PDF.
+    /// Whether the file is unrelated, such as a PDF: neither its content nor its extension suggests saved
+    /// progress.
     pub is_stray: bool,
-    /// Whether its work was recognised by the name of the lesson's file alone.
+    /// Whether the work matched the lesson only by its file name.
     is_by_name: bool,
 }
 
@@ -84,6 +85,7 @@ impl Class {
         if presentation.is_assignment {
             return Err(say!("grade-students-copy").into());
         }
+
         let identity = Identity::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
         let assignment = Assignment::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
@@ -96,7 +98,7 @@ impl Class {
         self.identity.set_address(address);
     }
 
-    /// What the teacher should know about the lesson itself.
+    /// Returns warnings about lines of the lesson that look like mistakes.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         self.assignment.presentation().doubtful_lines().iter().map(ToString::to_string).collect()
@@ -138,6 +140,7 @@ impl Class {
             },
         });
         self.rows.append(&mut rows);
+
         if self.addresses.len() > 1 {
             for row in self.rows.iter_mut().filter(|row| row.is_by_name) {
                 let why = say!("grade-namesakes", names = all(self.addresses.iter().map(String::as_str)));
@@ -153,15 +156,18 @@ impl Class {
         row.is_stray &= !is_progress(&text);
         let saved = Saved::parse(&text)?;
         (row.student, row.is_stray) = (saved.student(), false);
+
         for address in self.identity.addresses(&saved, &self.assignment) {
             let is_new = !self.addresses.iter().any(|known| Address::of(known) == Address::of(address));
             if is_new && self.addresses.len() < ADDRESSES_MAX {
                 self.addresses.push(address.into());
             }
         }
+
         let FoundWork { progress, doubt, is_by_name } = self.identity.find(&saved, &self.assignment)?;
         row.is_by_name = is_by_name;
         let grade = self.assignment.grade(&progress);
+
         let edited = match saved.seal(&text) {
             Seal::Whole => None,
             Seal::Changed => Some(say!("grade-edited")),
@@ -174,7 +180,7 @@ impl Class {
         Ok(())
     }
 
-    /// How each question went.
+    /// Returns statistics for each question.
     #[must_use]
     pub fn items(&self) -> Vec<Item> {
         self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
@@ -187,7 +193,7 @@ pub fn is_progress(text: &str) -> bool {
     text.trim_start().starts_with('{') && (text.contains("\"lessons\":") || text.starts_with("{\"seal\""))
 }
 
-/// Why the run of a step earns nothing, if there is one.
+/// Explains why the student's run in a step earns no points. `None` if it reached the goal or is missing.
 fn note(step: usize, outcome: &Outcome) -> Option<Said> {
     let (outcome, why) = match outcome {
         Outcome::Reached | Outcome::Missing => return None,

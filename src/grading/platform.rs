@@ -1,4 +1,4 @@
-//! Whose a file is, by the name that a learning platform has given it.
+//! Reads a student's ID from the file names that Canvas and Moodle give to submissions.
 //!
 //! The names are those of `lib/content_zipper.rb` in Canvas, and of `mod/assign/classes/downloader.php` in Moodle.
 
@@ -24,10 +24,10 @@ fn is_number(word: &str) -> bool {
 }
 
 impl Platform {
-    /// All of them.
+    /// All supported platforms.
     pub const ALL: [Platform; 2] = [Platform::Canvas, Platform::Moodle];
 
-    /// What it is called.
+    /// Returns the platform's display name.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -51,7 +51,7 @@ impl Platform {
     }
 }
 
-/// `Some(None)` if it is a name of Canvas's that does not say whose it is.
+/// Parses a Canvas file name. `Some(None)` if it has Canvas's form, but is anonymous or ambiguous.
 fn in_canvas(file: &str) -> Option<Option<Submitter<'_>>> {
     let words: Vec<&str> = file.split('_').collect();
     let has_ids = |at: &usize| is_number(words[*at]) && is_number(words[at + 1]);

@@ -1,4 +1,4 @@
-//! What the two programs named `wavetank` print about a class.
+//! Formats the grades of a class for the command line and the npm package's program.
 
 use super::csv::{self, plain};
 use super::{Class, Gradebook, Mark, Platform, Row};
@@ -31,19 +31,19 @@ pub enum ReportFormat {
 pub struct Report {
     /// For standard output; `None` if no file was meant as progress.
     pub text: Option<String>,
-    /// For standard error: what the text does not have.
+    /// Messages for standard error, such as files that `text` does not list.
     pub warnings: Vec<String>,
     /// Whether every file of progress got its mark.
     pub is_complete: bool,
 }
 
 impl Class {
-    /// `lesson` is the name of the lesson in JSON.
+    /// Formats the grades. `lesson` is the assignment's name in JSON output.
     #[must_use]
     pub fn report(&self, format: ReportFormat, lesson: &str) -> Report {
         let (strays, rows): (Vec<&Row>, Vec<&Row>) = self.rows.iter().partition(|row| row.is_stray);
         let mut is_complete = rows.iter().all(|row| row.grade.is_some());
-        // The output for programs has a line only for what was meant as progress, and a platform's only for marks.
+        // CSV and JSON omit unrelated files, and gradebooks omit all notes, so those become warnings.
         let unlisted = match format {
             ReportFormat::Table if !rows.is_empty() => Vec::new(),
             ReportFormat::Canvas | ReportFormat::Moodle => {
@@ -61,12 +61,14 @@ impl Class {
         };
         let mut warnings: Vec<String> =
             self.warnings().into_iter().chain(unlisted.iter().map(warning)).collect();
+
         let mut for_platform = |platform| {
             let Gradebook { csv, left_out, .. } = self.gradebook(platform);
             is_complete &= left_out.is_empty();
             warnings.extend(left_out.into_iter().map(String::from));
             csv
         };
+
         let text = (!rows.is_empty()).then(|| match format {
             ReportFormat::Table => table(self),
             ReportFormat::Csv => comma_separated(self, &rows),
@@ -105,6 +107,7 @@ fn table(class: &Class) -> String {
         "file",
         if has_points(class) { "     points" } else { "" }
     );
+
     for row in &class.rows {
         let (name, notes) = (name(row).replace(char::is_control, " "), row.notes.join("; "));
         let Some(grade) = &row.grade else {
@@ -120,6 +123,7 @@ fn table(class: &Class) -> String {
         );
         let _ = writeln!(text, "{}", line.trim_end());
     }
+
     let _ = writeln!(text, "\n{}", class.summary());
     let statistics = class.statistics();
     if !statistics.is_empty() {

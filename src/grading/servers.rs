@@ -1,4 +1,4 @@
-//! The Raft servers that students have written, as text. Nothing here runs them.
+//! Extracts the source code of students' Raft servers from their files. Nothing here runs it.
 
 use super::walk::{Totals, Walk};
 use crate::i18n::{Said, say};
@@ -11,7 +11,7 @@ pub use wavetank_guest::{LANGUAGES, Language};
 /// The longest code of a server, in bytes.
 pub const CODE_MAX: usize = 200_000;
 
-/// Code as the editor holds it, if it is within the limit.
+/// Normalises line endings to `\n`. Fails if the code is longer than [`CODE_MAX`].
 pub fn checked(code: &str) -> Result<String, Said> {
     match code.len() {
         0..=CODE_MAX => Ok(code.replace("\r\n", "\n").replace('\r', "\n")),
@@ -31,7 +31,7 @@ fn read(path: &str, bytes: &[u8]) -> Result<(String, Vec<(Language, String)>), S
     Ok((saved.student(), LANGUAGES.into_iter().filter_map(server).collect::<Result<_, _>>()?))
 }
 
-/// Whether code is one of the kits, of any release, and nobody's server is pasted into it.
+/// Whether the code is Wavetank's own support library, of any release, with no server pasted into it.
 fn is_kit(code: &str) -> bool {
     code.trim_start_matches(['"', '/', ' ']).starts_with("Wavetank's kit for a Raft server in ")
         && !code.lines().any(|line| line.starts_with("run("))

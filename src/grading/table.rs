@@ -8,7 +8,7 @@ use crate::learn::grade::{Grade, Item, Outcome};
 pub const SUMMARY_COLUMNS: usize = 6;
 
 impl Class {
-    /// The points of a grade, and the most that there are.
+    /// Returns the points earned, and the maximum.
     #[must_use]
     pub fn points(&self, grade: &Grade) -> (u32, u32) {
         let all = self.assignment.points(grade);
@@ -28,7 +28,7 @@ impl Class {
         grade.tasks.iter().filter(|outcome| **outcome == Outcome::Reached).count()
     }
 
-    /// An answer to the question of a step, for people.
+    /// Formats an answer to the question of a step.
     #[must_use]
     pub fn answer_text(&self, step: usize, answer: usize) -> String {
         self.assignment.presentation().steps[step].answer_kind.text(answer)

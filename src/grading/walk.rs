@@ -15,12 +15,13 @@ const ALL_INNER_FILES_MAX: usize = 50_000;
 
 type Read<'a> = &'a dyn Fn() -> Result<Vec<u8>, Said>;
 
-/// What counts against the limits of a class, and what was left out.
+/// Running totals of files and unpacked bytes, which are checked against the limits.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Totals {
     files: usize,
     pub system_files: usize,
-    /// Of the class's archives, and of the students' own. No student can use up the limits of the class.
+    /// Bytes unpacked from class archives. Students' own archives count separately, so that no student can
+    /// use up the class's limit.
     unpacked_bytes: u64,
     inner_bytes: u64,
     inner_files: usize,
@@ -36,7 +37,8 @@ pub struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// A file of `size` bytes, or all files in it if its name ends in `.zip`. It is read only if it is within the limits.
+    /// Visits a file of `size` bytes, or all files in it if its name ends in `.zip`. A file beyond the limits
+    /// is not read.
     pub fn file(&mut self, path: &str, size: u64, read: Read) -> Result<(), Said> {
         let is_students = Platform::ALL.iter().any(|it| it.submitter(path).is_some());
         if is_students || !is_archive(path) {
@@ -53,7 +55,7 @@ impl Walk<'_> {
         self.class("", bytes, progress)
     }
 
-    /// Takes nothing of an archive that is beyond the limits.
+    /// Visits each submission in a class's archive, or none if the archive exceeds the limits.
     fn class(&mut self, folder: &str, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
         let (entries, system_files) = archive::entries(bytes, FILES_MAX)?;
         if self.totals.files + entries.len() > FILES_MAX {
@@ -63,6 +65,7 @@ impl Walk<'_> {
             entries.iter().filter(|entry| entry.size <= size_limit(&entry.path)).map(|entry| entry.size);
         self.totals.unpacked_bytes = unpacked(self.totals.unpacked_bytes + sizes.sum::<u64>())?;
         self.totals.system_files += system_files;
+
         for (done, entry) in entries.iter().enumerate() {
             progress(100 * done / entries.len());
             self.submission(&format!("{folder}{}", entry.path), entry.size, &|| entry.read())?;
@@ -70,7 +73,7 @@ impl Walk<'_> {
         Ok(())
     }
 
-    /// A file that one student has handed in.
+    /// Visits a file that one student has handed in.
     fn submission(&mut self, path: &str, size: u64, read: Read) -> Result<(), Said> {
         if self.totals.files >= FILES_MAX {
             return Err(say!("grade-too-many", most = FILES_MAX));
@@ -79,6 +82,7 @@ impl Walk<'_> {
             self.totals.system_files += 1;
             return Ok(());
         }
+
         self.totals.files += 1;
         match within_limit(path, size, read) {
             Ok(bytes) if is_archive(path) => {
@@ -89,7 +93,7 @@ impl Walk<'_> {
         Ok(())
     }
 
-    /// A student may have zipped the file, but nobody zips that again.
+    /// Visits the files in a student's own archive. Archives nested inside it are not unpacked.
     fn students_archive(&mut self, path: &str, bytes: &[u8]) -> Result<(), Said> {
         let (entries, system_files) = archive::entries(bytes, INNER_FILES_MAX)?;
         let size: u64 =
@@ -100,6 +104,7 @@ impl Walk<'_> {
         if self.totals.inner_files + entries.len() > ALL_INNER_FILES_MAX {
             return Err(say!("grade-too-many", most = ALL_INNER_FILES_MAX));
         }
+
         self.totals.inner_bytes = unpacked(self.totals.inner_bytes + size)?;
         self.totals.inner_files += entries.len();
         self.totals.system_files += system_files;
@@ -118,7 +123,7 @@ fn size_limit(path: &str) -> u64 {
     if is_archive(path) { ARCHIVE_MAX } else { RECORD_MAX as u64 }
 }
 
-/// A file's bytes. A larger one than its kind may be is not read.
+/// Reads a file, unless it exceeds the size limit for its type.
 fn within_limit(path: &str, size: u64, read: Read) -> Content {
     let most = size_limit(path);
     if size > most { Err(say!("file-too-long", most = most.to_string())) } else { read() }

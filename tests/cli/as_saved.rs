@@ -1,4 +1,4 @@
-//! Files as people really have them, and results that scripts can read.
+//! Input files in the encodings and formats that real tools save, and JSON results for scripts.
 
 use super::{BROKEN, HOLDS, ends, file, folder, wavetank};
 use serde_json::Value;

@@ -1,9 +1,10 @@
-//! What makes no sense, for every command: it ends with 2, and says what was wrong, where, and what to do.
+//! Every command rejects bad input with exit code 2, and says what was wrong, where, and what to do.
 
 use super::{BROKEN, HOLDS, Said, ends, file, folder, wavetank};
 use std::fs::{self, File};
 
-/// Arguments, and what is said. `@name` is a file of the test's folder, `!` one that holds.
+/// Arguments, and the expected parts of the error. `@name` is a file in the test's folder, and `!` a valid
+/// recording.
 const TABLE: &[(&str, &[&str])] = &[
     ("", &["Usage: wavetank <COMMAND>"]),
     ("serch !", &["unrecognized subcommand 'serch'", "'search'"]),
@@ -66,7 +67,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("run ! --until 99999999999999999999999999999999999999999999999s", &["at most 2 h"]),
     ("run ! --until 18446744073709551615h", &["at most 2 h"]),
     ("run @before.json --until 1s --on gravity", &["no rule"]),
-    // Where to write.
+    // Output paths.
     ("run ! --trace @no/such/folder.ndjson", &["can't be written", "another path"]),
     ("run @copy.json --trace @copy.json", &["this is the input file"]),
     ("export @copy.json --to trace --out @copy.json", &["this is the input file"]),
@@ -75,7 +76,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("export ! --to pdf", &["invalid value 'pdf'", "trace, history, shiviz"]),
     ("export @truncated.json --to shiviz", &["This Wavetank run is incomplete"]),
     ("export @missing.json --to history", &["can't be read"]),
-    // Hunts.
+    // Fuzzing.
     ("fuzz", &["--seeds <A..B>"]),
     ("fuzz --seeds 5", &["two numbers such as 0..1000"]),
     ("fuzz --seeds 9..3", &["9..3 is empty", "second number has to be larger"]),
@@ -136,7 +137,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("search --goal leaders>=2 --from @missing.json", &["can't be read"]),
     ("search --goal leaders>=2 --from @truncated.json", &["This Wavetank run is incomplete"]),
     ("search --goal leaders>=2 --from ! --servers 3", &["cannot be used with"]),
-    // Ways to states.
+    // Reaching a state.
     ("reach", &["<STATE>"]),
     ("reach S2:L1", &["the state: ", "S1 comes next"]),
     ("reach S1/S2/S3/S4/S5/S6/S7/S8/S9/S10", &["the state: ", "1 to 9 servers"]),
@@ -231,11 +232,11 @@ fn what_makes_no_sense_is_told_and_ends_with_2() {
         assert!(err.len() < 3000, "{line}: {err}");
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    // Nothing was written over.
+    // The input was not overwritten.
     assert_eq!(fs::read_to_string(folder.join("copy.json")).unwrap(), good);
 }
 
-/// A result that can't be kept is told, and the result as well.
+/// If the output file can't be written, both the error and the result are printed.
 #[test]
 fn a_find_that_can_not_be_written_is_still_told() {
     let hunt = ["fuzz", "--seeds", "0..9", "--length", "5s", "--off", "commitAfterQuorum"];

@@ -1,4 +1,4 @@
-//! Campaigns: whatever becomes of workers and files, no run is lost, and none counted twice.
+//! Fuzzing campaigns lose no run and count none twice, even if workers are killed or files damaged.
 
 #[path = "../../src/bin/wavetank/watchman.rs"]
 mod watchman;
@@ -15,7 +15,7 @@ use wavetank::explore::Fingerprint;
 use wavetank::raft::Rule;
 use wavetank::timeline::{Document, Run};
 
-/// The runs of the campaigns here. In some of them a property is violated, in different ways.
+/// The arguments shared by these tests' campaigns. Some of their runs violate a property, in different ways.
 const RUNS: [&str; 10] = [
     "fuzz",
     "--length",
@@ -30,7 +30,7 @@ const RUNS: [&str; 10] = [
 ];
 const SEEDS: u64 = 60;
 
-/// Does a shard of them.
+/// Runs one shard of the test campaign.
 fn shard(folder: &Path, shard: &str, more: &[&str]) -> Said {
     let seeds = format!("0..{SEEDS}");
     let folder = folder.to_str().unwrap();
@@ -45,7 +45,7 @@ fn does(folder: &Path, of: u64, shards: impl IntoIterator<Item = u64>) {
     }
 }
 
-/// What `merge` says of these folders, as JSON, and how it ended.
+/// Returns the exit code and the JSON output of `merge`.
 fn merged(folders: &[&Path]) -> (i32, Value) {
     let paths: Vec<&str> = folders.iter().map(|folder| folder.to_str().unwrap()).collect();
     let finds = folders[0].join("finds");
@@ -59,12 +59,12 @@ fn read(path: &Path) -> Value {
     serde_json::from_str(&fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// What the runs came to, however long that took and whoever did them.
+/// Returns the totals that depend neither on timing nor on the division into shards.
 fn sums(line: &Value) -> Value {
     json!(["runs", "simulatedUs", "counts"].map(|field| line[field].clone()))
 }
 
-/// The finds with how often each was made.
+/// Returns the findings, each with its number of runs.
 fn finds(line: &Value) -> Vec<(String, u64, String)> {
     let finds = line["finds"].as_array().unwrap().iter();
     let find = |find: &Value| {
@@ -110,7 +110,7 @@ fn a_find_is_one_small_run_that_opens_and_fails_as_the_long_one_does() {
                 || like.rule.is_none()
         );
     }
-    // For people it is a table.
+    // Without `--json`, the findings are a table.
     let out = wavetank(&["merge", folder.to_str().unwrap(), "--replays", "1"]).out;
     for expected in
         ["1 shard (wavetank ", ": 60 runs, ", "violated", "crashes", "oneVotePerTerm", ".wavetank.json"]
@@ -133,7 +133,7 @@ fn missing_shards_are_told_as_ranges_and_a_finished_one_is_not_done_again() {
     does(&folder, 9, 1..=9);
     assert_eq!(fs::read(&path).unwrap(), before);
     assert_eq!(merged(&[&folder]).1["missing"], json!([]));
-    // Where nothing was found, what is missing is told by the exit code.
+    // Without findings, the exit code reports missing seeds.
     let clean = super::folder("campaign_missing_clean");
     let hunt =
         ["fuzz", "--seeds", "0..4", "--length", "1s", "--shard", "1/2", "--out-dir", clean.to_str().unwrap()];
@@ -143,7 +143,7 @@ fn missing_shards_are_told_as_ranges_and_a_finished_one_is_not_done_again() {
     assert_eq!(merged(&[&clean]).0, 0);
 }
 
-/// The file of a shard that was not disturbed, but for the time that it took.
+/// Returns the file of an uninterrupted shard, without its working time.
 fn undisturbed(name: &str) -> Value {
     let folder = folder(name);
     does(&folder, 1, [1]);
@@ -167,7 +167,7 @@ fn a_worker_that_is_killed_goes_on_where_its_file_ends() {
     let (mut killed, mut middle) = (0, 0);
     loop {
         let mut child = command(&words.concat()).stdout(Stdio::null()).spawn().unwrap();
-        // Longer and longer, so that it comes to an end on any machine.
+        // Wait longer before each kill, so that the shard finishes on slow machines too.
         std::thread::sleep(Duration::from_millis(20 + 10 * killed));
         child.kill().unwrap();
         child.wait().unwrap();
@@ -197,7 +197,7 @@ fn two_workers_of_one_shard_count_nothing_twice() {
     assert_eq!(without_time(&path), undisturbed("campaign_one_worker"));
 }
 
-/// A limit on the size of files stands for a disk that is full after so many bytes.
+/// A file size limit simulates a full disk.
 #[cfg(unix)]
 #[test]
 fn on_a_full_disk_the_last_whole_file_stays_and_is_gone_on_from() {
@@ -230,7 +230,7 @@ fn a_shard_that_is_there_twice_counts_once_and_seeds_shared_in_part_are_refused(
     let both = merged(&[&one, &two]).1;
     assert_eq!((&both["shards"], &both["repeated"]), (&json!(3), &json!(1)));
     assert_eq!((sums(&both), finds(&both)), (sums(&alone), finds(&alone)));
-    // Another division of the same seeds: the second of two shares some with the second of three.
+    // Divide the same seeds differently: shard 2/2 overlaps shard 2/3.
     let three = folder("campaign_overlapping");
     does(&three, 2, [2]);
     let Said { code, err, .. } = wavetank(&["merge", two.to_str().unwrap(), three.to_str().unwrap()]);
@@ -325,7 +325,7 @@ fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
     let folder = folder("campaign_canary");
     let path = folder.to_str().unwrap();
     let hunt = |more: &[&str]| wavetank(&[&["fuzz", "--seeds", "0..5", "--servers", "5"], more].concat());
-    // In a millisecond nobody stands for election.
+    // No election starts within a millisecond.
     for out in [&["--out-dir", path][..], &[]] {
         let Said { code, out, err } =
             hunt(&[&["--length", "1ms", "--ending", "never", "--canary"], out].concat());
@@ -354,7 +354,7 @@ fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
     };
     let [one, two] = [0, 1].map(seeds);
     assert_ne!(one, two);
-    // With seeds, it says how many are left.
+    // With `--seeds`, the output says how many are left.
     let out = ends(&["fuzz", "--seeds", "0..100000000", "--budget", "300ms", "--length", "1s"], 3);
     assert!(out.contains("The time was up, with "), "{out}");
     let folder = folder("campaign_budget");

@@ -1,4 +1,4 @@
-//! Files that are written: whole or not at all, whatever happens.
+//! Output files are written completely or not at all.
 
 use super::{BROKEN, HOLDS, Said, command, ends, file, folder, said, wavetank};
 use std::fs;
@@ -7,10 +7,10 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 use wavetank::timeline::{Recording, Run};
 
-/// What was there before.
+/// The content of an output file before the command runs.
 const OLD: &str = "the old file";
 
-/// All commands that write a file, with what they come to. The file's name goes behind them.
+/// Commands that write a file, with their exit codes. The caller appends the file's name.
 fn writers() -> [(Vec<String>, i32); 7] {
     let (holds, broken) = (file(HOLDS), file(BROKEN));
     [
@@ -61,8 +61,7 @@ fn a_file_takes_the_place_of_the_old_one_and_nothing_is_left_beside_it() {
     }
 }
 
-/// A limit on the size of files stands for a disk that is full after so many bytes; the signal that comes with it
-/// is ignored, so that writing fails as it does on a full disk.
+/// A file size limit simulates a full disk. Its signal is ignored, so that the write fails with an error.
 #[cfg(unix)]
 fn on_a_full_disk(arguments: &[String], path: &Path) -> Said {
     let script = r#"trap "" XFSZ; ulimit -f 1; exec "$@""#;
@@ -114,7 +113,7 @@ fn where_nothing_can_be_written_it_is_said_why_and_what_is_there_stays() {
             let Said { code, err, .. } = run(with(&arguments, path));
             assert_eq!(code, 2, "{arguments:?} {path:?}: {err}");
             assert!(err.contains(path.to_str().unwrap()) && err.contains(why), "{path:?}: {err}");
-            // The name of a file that never was tells nobody anything.
+            // The error does not name the temporary file.
             assert!(!err.contains(".wavetank-"), "{err}");
         }
     }
@@ -122,7 +121,7 @@ fn where_nothing_can_be_written_it_is_said_why_and_what_is_there_stays() {
     assert_eq!(names(&folder), ["folder", "plain"]);
 }
 
-/// Some may write in any folder; what they can't write is found out in the same way.
+/// A privileged user can write even in a read-only folder, which this test allows for.
 #[cfg(unix)]
 #[test]
 fn in_a_read_only_folder_the_old_file_stays_or_the_new_one_is_whole() {
@@ -170,19 +169,18 @@ fn a_file_keeps_its_permissions_and_a_symbolic_link_stays_one() {
     );
     assert_eq!(mode(&real), 0o640, "it is as it was");
     assert_eq!(names(&folder), ["dangling", "far", "link", "made", "new", "real"]);
-    // A new file has the permissions that any program's has.
+    // A new file gets the default permissions.
     let plain = folder.join("plain");
     fs::write(&plain, "").unwrap();
     assert_eq!(mode(&new), mode(&plain));
-    // A link that leads to itself leads nowhere.
+    // A symbolic link to itself is an error.
     fs::remove_file(&link).unwrap();
     symlink("far", &link).unwrap();
     let Said { code, err, .. } = run(with(&search, &far));
     assert!(code == 2 && err.contains("can't be written"), "{err}");
 }
 
-/// Everything is done to links and pipes of the test's own: a command that renames over what it is given must not
-/// come near the system's devices.
+/// Uses only the test's own links and pipes, so that a faulty rename can't replace a system device.
 #[cfg(target_os = "linux")]
 #[test]
 fn devices_and_pipes_are_written_to_as_they_are() {
@@ -199,12 +197,12 @@ fn devices_and_pipes_are_written_to_as_they_are() {
     assert_eq!(ends(&[&export[..], &["--out", pipe.to_str().unwrap()]].concat(), 0), "");
     assert_eq!(reader.join().unwrap(), whole);
     assert!(fs::metadata(&pipe).unwrap().file_type().is_fifo());
-    // As /dev/stdout is one.
+    // A link to a file descriptor, like /dev/stdout.
     let link = folder.join("stdout");
     symlink("/proc/self/fd/1", &link).unwrap();
     let through = [&export[..], &["--out", link.to_str().unwrap()]].concat();
     assert_eq!(ends(&through, 0), whole);
-    // So it is where standard output is a file.
+    // The link also works when standard output is redirected to a file.
     let path = folder.join("out");
     let mut out = fs::File::create(&path).unwrap();
     writeln!(out, "What was said before.").unwrap();
@@ -255,11 +253,11 @@ fn a_run_in_which_everything_held_is_kept() {
     let recording = Recording::from_json(&fs::read_to_string(&kept).unwrap()).unwrap();
     let run = Run::replay(&recording).unwrap();
     assert!(run.violations().is_empty() && !recording.actions.is_empty());
-    // 3 s of trouble, and 20 s in which there has to be a leader.
+    // 3 s of faults, and 20 s to recover.
     assert_eq!((run.world().now_us(), recording.setup.seed.0), (23_000_000, 4));
     assert!(ends(&["run", &kept], 0).contains("All properties held."));
 
-    // Of runs that held and runs that did not, each goes where it was asked to go.
+    // `--keep` gets a run without a violation, and `--out` a run with one.
     let broken = ["fuzz", "--length", "3s", "--seeds", "0..30", "--all", "--off", "logSurvivesCrash"];
     let both = ["--out", &found, "--keep", &kept];
     let line = ends(&[&broken[..], &["--json"], &both].concat(), 1);
@@ -270,7 +268,7 @@ fn a_run_in_which_everything_held_is_kept() {
     ends(&["run", &kept], 0);
     ends(&["run", &found], 1);
 
-    // Where none held, nothing is kept, and what was there stays.
+    // If every run has a violation, `--keep` leaves the old file alone.
     fs::write(&kept, OLD).unwrap();
     let none = ["fuzz", "--length", "3s", "--seeds", "0..2", "--all", "--off", "commitAfterQuorum"];
     let out = ends(&[&none[..], &["--keep", &kept]].concat(), 1);

@@ -1,5 +1,5 @@
-//! Ctrl-C at many moments: a command says how far it came, writes what it has, and ends with 130; what was there
-//! before is there, or what takes its place is whole.
+//! After Ctrl-C at any moment, a command reports its progress and exits with 130. An output file is either
+//! unchanged or complete.
 
 use super::{HOLDS, Said, command, ends, file, folder, said, wavetank};
 use serde_json::Value;
@@ -10,10 +10,10 @@ use wavetank::timeline::Recording;
 
 /// At how many moments each command is interrupted, at least.
 const MOMENTS: usize = 10;
-/// Later ones are tried until a command has been interrupted in the midst of its work.
+/// The most attempts at interrupting a command after it has made some progress.
 const MOMENTS_MAX: usize = 40;
 
-/// Waits until a program has said what Ctrl-C is to do; else it would be ended by the system.
+/// Waits until the child has installed its SIGINT handler; an earlier signal would kill it.
 fn wait_until_it_listens(child: &Child) {
     const INTERRUPT: u64 = 1 << 1;
     let status = format!("/proc/{}/status", child.id());
@@ -22,7 +22,7 @@ fn wait_until_it_listens(child: &Child) {
         let caught = text.lines().find_map(|line| line.strip_prefix("SigCgt:"));
         match caught.map(|mask| u64::from_str_radix(mask.trim(), 16).expect("it is a mask")) {
             Some(mask) if mask & INTERRUPT == 0 => std::thread::yield_now(),
-            // It listens, or has ended already.
+            // The handler is installed, or the child has exited.
             _ => return,
         }
     }
@@ -30,11 +30,11 @@ fn wait_until_it_listens(child: &Child) {
 
 fn press_ctrl_c(child: &Child) {
     let kill = format!("kill -INT {}", child.id());
-    // Where it has ended already, nobody hears it.
+    // `kill` fails harmlessly if the child has exited.
     let _ = Command::new("sh").args(["-c", &kill]).stderr(Stdio::null()).status();
 }
 
-/// Runs a command and presses Ctrl-C so many times, after so long.
+/// Runs a command, waits for `after`, and sends SIGINT `times` times.
 fn interrupted(arguments: &[&str], after: Duration, times: usize) -> Said {
     let mut command = command(arguments);
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
@@ -44,8 +44,8 @@ fn interrupted(arguments: &[&str], after: Duration, times: usize) -> Said {
     said(child.wait_with_output().expect("it ends"))
 }
 
-/// Interrupts a command at later and later moments, and looks at what came of it: at nothing yet (false), or at
-/// some of its work (true).
+/// Interrupts a command after growing delays. `look` checks each output, and returns whether it has partial
+/// results, which at least one must.
 fn at_many_moments(arguments: &[&str], look: impl Fn(Said) -> bool) {
     let mut any = false;
     for moment in 0..MOMENTS_MAX {
@@ -89,8 +89,8 @@ fn a_search_says_how_far_it_came() {
     });
 }
 
-/// Of words appended side by side, which a write hides in part, no choice makes a text of odd length; only trying all
-/// choices shows it.
+/// The history is slow to refute: no subset of its concurrent appends gives a text of odd length, but the
+/// checker has to try them all.
 #[test]
 fn a_judgement_of_a_history_says_how_far_it_came() {
     let operation = |op: &str, text: String, call: u64, ret: u64| {
@@ -102,7 +102,7 @@ fn a_judgement_of_a_history_says_how_far_it_came() {
     let mut operations = vec![operation("append", "x".into(), 0, 1), operation("put", String::new(), 10, 99)];
     operations.extend((1..=60).map(|n| operation("append", "xx".repeat(n), 10, 99)));
     operations.push(operation("get", "x".repeat(1831), 100, 101));
-    // Another key has an order, and is judged in its first turn.
+    // A second key is linearizable, and is decided at once.
     operations.push(operation("put", "1".into(), 0, 1).replace(r#""key":"k""#, r#""key":"easy""#));
     let history = folder("interrupted_history").join("history.json");
     fs::write(&history, format!("[{}]", operations.join(",\n"))).unwrap();
@@ -120,7 +120,7 @@ fn a_judgement_of_a_history_says_how_far_it_came() {
     });
 }
 
-/// What a hunt has come to depends on how many seeds had their runs, and on nothing else.
+/// The result of interrupted fuzzing depends only on how many seeds were run.
 #[test]
 fn a_hunt_has_the_sums_and_finds_of_the_runs_that_were_done() {
     let folder = folder("interrupted_hunt");
@@ -170,14 +170,14 @@ fn shrinking_leaves_the_smallest_recording_so_far() {
             }
             assert!(code == 130 && out.contains("Stopped by Ctrl-C after ") || code == 0, "{out}");
             assert!(read(&small).actions.len() <= before.actions.len());
-            // What was looked for is still there; and that is how it is found out.
+            // Check that the partly shrunk recording still reaches the goal.
             let Said { code: there, .. } =
                 wavetank(&[&["shrink", &small, "--replays", "0"][..], &goal].concat());
             assert_eq!(there, 3, "{out}");
             code == 130
         },
     );
-    // Without a file for it, it is printed.
+    // Without `--out`, the recording is printed.
     at_many_moments(&[&["shrink", &large][..], &goal].concat(), |Said { code, out, err }| {
         if out.is_empty() {
             return false;
@@ -221,7 +221,7 @@ fn a_second_ctrl_c_ends_any_command_at_once() {
         for ms in [0, 20, 200] {
             let Said { code, .. } = interrupted(arguments, Duration::from_millis(ms), 2);
             let text = fs::read_to_string(&path).unwrap();
-            // Shrinking may have come to its end.
+            // Shrinking may finish before the signal arrives.
             assert!(code == 130 || code == 0 && arguments[0] == "shrink", "{arguments:?}: {code}");
             assert!(text == "old" || Recording::from_json(&text).is_ok(), "{arguments:?}");
         }

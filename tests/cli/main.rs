@@ -1,4 +1,4 @@
-//! The command line, as somebody at a terminal or a job runner meets it: the binary itself is run.
+//! End-to-end tests of the command line, which run the compiled program.
 
 mod as_saved;
 mod bad_input;
@@ -28,7 +28,7 @@ use std::process::{Command, Output, Stdio};
 use wavetank::sim::{Seed, chaos};
 use wavetank::timeline::{Document, Recording, Run};
 
-/// A folder of a test's own, empty.
+/// Creates an empty folder for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -50,7 +50,7 @@ fn command(arguments: &[&str]) -> Command {
     command
 }
 
-/// What a command has said, and how it ended.
+/// A command's exit code, standard output and standard error.
 struct Said {
     code: i32,
     out: String,
@@ -72,7 +72,7 @@ fn wavetank(arguments: &[&str]) -> Said {
     said(command(arguments).output().expect("the command runs"))
 }
 
-/// It ended so, and said nothing where only trouble is told: there is no progress in a pipe.
+/// Runs a command, asserts its exit code and an empty standard error, and returns its standard output.
 #[track_caller]
 fn ends(arguments: &[&str], code: i32) -> String {
     let Said { code: ended, out, err } = wavetank(arguments);
@@ -139,7 +139,7 @@ fn rules_that_are_named_hold_from_the_start_to_the_end() {
     assert!(ends(&["run", &file(BROKEN), "--on", "oneVotePerTerm"], 0).contains("All properties held."));
     let out = ends(&["run", &file(HOLDS), "--off", "commitAfterQuorum"], 1);
     assert!(out.contains("off: commitAfterQuorum"), "{out}");
-    // The recording itself switches rules while it goes on: that is overruled as well.
+    // The flags also override rule changes inside the recording.
     let recording = fs::read_to_string(file(HOLDS)).unwrap();
     let folder = folder("rules");
     let switched = recording.replacen(
@@ -301,7 +301,7 @@ fn judgements_are_told_to_programs_with_the_orders() {
 #[test]
 fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
     let out = ends(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s"], 0);
-    // Each goes on for 20 s after its 10 s of trouble.
+    // Each run has 10 s of faults, and 20 s to recover.
     assert!(out.starts_with("Seeds 0..6 (") && out.contains(": 6 runs, 3 simulated minutes.\n"), "{out}");
     for counted in ["crashes", "partitions", "messages lost", "terms with a leader", "entries committed"] {
         let line =
@@ -369,7 +369,7 @@ fn how_trouble_ends_can_be_said_and_is_part_of_how_to_do_it_again() {
         let told = result(ending);
         let some = |what: &str| told["counts"][what].as_u64().is_some_and(|times| times > 0);
         assert_eq!(told["ending"], ending);
-        // A cluster of one or two has no majority but everyone.
+        // In a cluster of one or two, the only majority is all servers.
         assert_eq!((some(everyone), some(majority)), (for_everyone, for_majority), "{told}");
         let again = told["first"]["again"].as_str().expect("the rule is broken");
         assert_eq!(again.contains(&format!("--ending {ending}")), ending != "drawn", "{again}");
@@ -418,7 +418,7 @@ fn a_search_that_finds_nothing_says_how_far_it_looked_and_ends_with_1_or_where_a
     assert!(out.starts_with("Not found within 3 steps"), "{out}");
     let out = ends(&[&goal[..], &["--memory", "1MiB"]].concat(), 3);
     assert!(out.contains("used all of its memory"), "{out}");
-    // However little memory there is, it is told as it was given.
+    // Even a tiny memory limit is printed exactly.
     for (given, told) in
         [("1KiB", "1 KiB"), ("1000b", "1000 bytes"), ("0GiB", "0 bytes"), ("1.5KiB", "1536 bytes")]
     {
@@ -459,7 +459,7 @@ fn a_recording_shrinks_to_what_still_breaks_the_promise() {
         [&large, &small].map(|path| Recording::from_json(&fs::read_to_string(path).unwrap()).unwrap());
     assert!(after.actions.len() < before.actions.len() && after.end < before.end, "{out}");
     assert!(ends(&["run", &small], 1).contains("Durable Commit was violated"));
-    // Without a file for it, the recording itself is printed.
+    // Without `--out`, the recording is printed.
     let printed = ends(&["shrink", &large, "--property", "durable-commit"], 0);
     assert_eq!(Recording::from_json(&printed).unwrap(), after);
     let out = ends(&["shrink", &large, "--goal", "leaders = 1", "--out", &small], 0);
@@ -469,7 +469,7 @@ fn a_recording_shrinks_to_what_still_breaks_the_promise() {
         ends(&["shrink", &large, "--property", "ElectionSafety"], 1)
             .contains("Election Safety is not violated")
     );
-    // A bound ends it: what there is so far is written, or printed.
+    // At the limit of replays, the smallest recording so far is written or printed.
     let out = ends(&["shrink", &large, "--replays", "1", "--out", &small], 3);
     assert!(out.contains("The limit of replays was reached"), "{out}");
     let first = Recording::from_json(&fs::read_to_string(&small).unwrap()).unwrap();
@@ -488,7 +488,7 @@ fn all_rules_are_listed_with_where_they_stand() {
     assert!(out.contains("§5.4.2") && out.contains("a server votes for at most one candidate per term"));
 }
 
-/// Whoever reads may have enough at any time. That is no mistake, and no panic.
+/// A reader may close the pipe at any time, which must cause neither an error nor a panic.
 #[test]
 fn a_closed_pipe_ends_every_command_quietly() {
     let long = folder("pipe").join("long.json");
@@ -518,7 +518,7 @@ fn a_closed_pipe_ends_every_command_quietly() {
             command(arguments).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it runs");
         let mut out = child.stdout.take().expect("it is a pipe");
         if arguments[0] == "export" {
-            // `head`: a little is read.
+            // Read only the start, as `head` does.
             out.read_exact(&mut [0; 100]).unwrap();
         }
         drop(out);

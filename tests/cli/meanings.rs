@@ -1,11 +1,11 @@
-//! Recordings of an earlier meaning at the command line, and seeds that name their storms within a version.
+//! The command line warns about recordings made under older semantics, and prints its version beside seeds.
 
 use super::{HOLDS, Said, ends, file, folder, wavetank};
 use serde_json::{Value, json};
 use std::fs;
 use wavetank::timeline::{Document, Run, SEMANTICS};
 
-/// The golden recording as a document with these digests, as if that meaning had made it.
+/// Returns the golden recording as a document with the given semantics version and digests.
 fn made_by(semantics: u32, marks: &Value) -> String {
     let text = fs::read_to_string(file(HOLDS)).expect("it is there");
     let document = Document::from_text(&text).expect("it is a recording");
@@ -42,7 +42,7 @@ fn a_run_of_an_earlier_meaning_says_on_standard_error_where_it_differs() {
         assert!(err.contains(expected), "{err}");
         assert!(err.is_empty() || err.contains("semantics 1; this version's is 2"), "{err}");
     }
-    // Whatever reads a recording says so.
+    // Every command that reads a recording prints the warning.
     for more in [["export", "--to", "words"], ["shrink", "--goal", "leaders = 1"]] {
         let Said { err, .. } = wavetank(&[&[more[0], path], &more[1..]].concat());
         assert!(err.contains("may replay differently here"), "{more:?}: {err}");

@@ -7,7 +7,7 @@ use wavetank::timeline::Document;
 
 const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"];
 
-/// `tests/page/measure.test.mjs` holds the page to the same file.
+/// `tests/page/measure.test.mjs` compares the page's result with the same file.
 #[test]
 fn every_value_is_the_same_on_any_number_of_threads() {
     let path = file("tests/golden/measure.csv");

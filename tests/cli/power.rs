@@ -1,4 +1,4 @@
-//! `wavetank power`: how soon storms find missing rules.
+//! `wavetank power`: how soon the fuzzer detects that a rule is off.
 
 use super::{Said, ends, wavetank};
 

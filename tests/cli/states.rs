@@ -1,4 +1,4 @@
-//! States at a terminal: what speaks against them, and runs that lead to them.
+//! Typed states on the command line: why some are unreachable, and runs that lead to the others.
 
 use super::{Said, ends, folder, wavetank};
 use std::fs;
@@ -8,7 +8,7 @@ use wavetank::timeline::{Recording, Run};
 const IMPOSSIBLE: &str = "S1:F3 1122 / S2:F3 113 / S3:F3 11223";
 const AGAINST: &str = "With all rules on, Raft cannot reach this state from a fresh cluster of these servers:
   - The entries of term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).\n";
-/// S1 has made the entry and leads no more: it takes a restart.
+/// S1 created the entry but is a follower in the same term, which requires a restart.
 const RESTARTED: &str = "S1:F1 1 / S2:F1 / S3:F0";
 
 #[test]
@@ -25,7 +25,7 @@ fn a_search_from_a_state_that_no_run_leads_to_says_so_and_goes_on() {
     assert_eq!((code, out.as_str()), (0, "The goal holds at the start.\n"));
     assert_eq!(err, format!("wavetank: {found}: {AGAINST}"));
     assert!(ends(&["run", &found], 0).contains(&format!("Initial state: {AGAINST}")));
-    // Against other states nothing is said.
+    // A reachable state causes no warning.
     ends(&["search", "--goal", "canWin(S1)", "--max", "0", "--state", RESTARTED, "--out", &away], 0);
     assert!(!ends(&["run", &away], 0).contains("Initial state"));
 }
@@ -40,7 +40,7 @@ fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
     assert_eq!((&line["state"], &line["found"]), (&IMPOSSIBLE.into(), &false.into()));
     assert_eq!(line["objections"].as_array().map(Vec::len), Some(1));
     assert_eq!(line["recording"], serde_json::Value::Null);
-    // Without the rule it is based on, an objection holds no more.
+    // The state becomes reachable when the rule that forbids it is off.
     let two = ["reach", "S1:L1 / S2:L1 / S3:F1", "--off", "oneVotePerTerm"];
     let Said { code, out, err } = wavetank(&two);
     assert!(code == 0 && out.starts_with("Found in 4 steps ("), "{out}");
@@ -48,7 +48,7 @@ fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
     assert!(out.contains("Election Safety was violated"), "{out}");
 }
 
-/// The run that was written leads to the state, and its steps are told.
+/// Asserts that `reach` prints its steps, and writes a run that ends in the state.
 #[track_caller]
 fn leads_there(state: &str, more: &[&str], begins: &str) {
     let found = folder("reach").join("found.json").display().to_string();
@@ -97,8 +97,7 @@ fn where_no_run_is_found_it_is_said_how_far_it_was_looked_and_how_to_look_furthe
     }
 }
 
-/// Five servers have many more states than three: what the bounds leave out is what lets a search come to
-/// its goal.
+/// Five servers have far more states than three, so the search needs tight bounds to reach its goal.
 #[test]
 fn a_search_whose_memory_is_full_says_which_closer_bounds_to_try() {
     let state = "S1:F2 12 / S2:F2 12 / S3:F2 1 / S4:F1 1 / S5:F1 1";
@@ -111,7 +110,7 @@ fn a_search_whose_memory_is_full_says_which_closer_bounds_to_try() {
     assert!(out.contains("used all of its memory"), "{out}");
     assert!(out.ends_with(&format!("try {}.\n", closer.join(" "))), "{out}");
     assert!(search("24MiB", &closer, 0).starts_with("Found in 6 steps"));
-    // Where bounds are close there are none to be tried.
+    // No tighter bounds are suggested if they are tight already.
     let out = search("1MiB", &closer, 3);
     assert!(out.contains("used all of its memory") && !out.contains("try "), "{out}");
 }

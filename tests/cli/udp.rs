@@ -48,7 +48,7 @@ impl Drop for Member {
     }
 }
 
-/// Tests run at the same time, so each looks from a port of its own.
+/// Finds free ports. Tests run in parallel, so each passes a different `from`.
 fn free_ports(from: u16) -> u16 {
     let is_free =
         |base: &u16| (1..=3).all(|nth| std::net::UdpSocket::bind(("127.0.0.1", base + nth)).is_ok());

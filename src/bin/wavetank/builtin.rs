@@ -1,4 +1,4 @@
-//! What the installed program brings along, so that it needs no checkout: the English lessons, and parts of the manual.
+//! The English lessons, compiled into the program so that it needs no checkout.
 
 use crate::input::text;
 use crate::output::{Fail, about};

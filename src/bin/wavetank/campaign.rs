@@ -1,5 +1,5 @@
-//! `wavetank fuzz --out-dir`: a shard of a campaign, whose results are a file in a folder. It can be killed at any moment
-//! and started again, by anybody who sees the folder.
+//! `wavetank fuzz --out-dir`: runs one shard of a fuzzing campaign, and keeps its results in a file. The
+//! process can be killed at any moment; any machine that sees the folder can resume it.
 
 use crate::fuzz::Arguments;
 use crate::interrupt;
@@ -20,13 +20,13 @@ use wavetank::raft::Rule;
 use wavetank::sim::{Digest, Seed};
 use wavetank::timeline::SEMANTICS;
 
-/// How long the storm of seed 0 lasts by which builds are told apart, at most, in simulated microseconds.
+/// The maximum simulated length of the run of seed 0, whose digest identifies a build.
 const PROBE_US: u64 = 10_000_000;
 
-/// How many runs there are at most to see whether a campaign sees anything.
+/// The maximum number of runs in which `--canary` has to find its violation.
 const CANARY_RUNS: u64 = 1000;
 
-/// Does a shard, or what is left of it.
+/// Runs a shard, or resumes it from its file.
 pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut {
     let wanted =
         Shard::new(recipe(arguments)?, arguments.seeds.clone(), arguments.shard.unwrap_or((1, 1)), &seeds);
@@ -34,22 +34,25 @@ pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut 
     if shard.canary.is_none() && !shard.is_done() {
         shard.canary = canary(arguments, shard.next())?;
     }
+
     let desk = Desk::new(path, shard, arguments.budget);
     let desk = Arc::new(Mutex::new(desk));
-    // From the first moment on the file says where the seeds begin.
+    // Save at once, so that a random first seed survives an early kill.
     lock(&desk).keep()?;
+
     let watchman = Watchman::new(arguments.run_limit, give_up(&desk, arguments));
     let hunted = arguments.hunt(0..0);
     while !lock(&desk).shard.is_done() && go_on(arguments) {
         go_through(arguments, &hunted, &desk, &watchman);
         let desk = &mut *lock(&desk);
         desk.trouble.take().map_or(Ok(()), Err)?;
-        // Where the seeds have no last one, the time has said which it is.
+        // Without `--seeds`, the shard ends at the seed where the time ran out.
         if arguments.seeds.is_none() && arguments.is_over() {
             desk.shard.end = Some(Seed(desk.shard.next()));
         }
         desk.keep()?;
     }
+
     let desk = &*lock(&desk);
     report(&told(&desk.path, &desk.shard))?;
     Ok(match () {
@@ -60,7 +63,7 @@ pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut 
     })
 }
 
-/// The file of a shard, and the shard as far as it has come.
+/// Returns the path of the shard's file, and the shard saved there, or `wanted` if there is no file yet.
 pub fn open(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), Fail> {
     fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
     let [which, of] = wanted.shard;
@@ -76,7 +79,7 @@ fn go_on(arguments: &Arguments) -> bool {
     !arguments.is_over() && !interrupt::asked()
 }
 
-/// The shard that stands there, if it is the one that is wanted.
+/// Returns the saved shard if it has the same settings and seeds as `wanted`.
 fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, Fail> {
     let other = there.recipe.difference(&wanted.recipe).or_else(|| {
         let seeds =
@@ -92,11 +95,12 @@ fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, Fail> {
     }
 }
 
-/// What makes the runs that are asked for.
+/// Collects everything besides the seed that determines a run.
 fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
     let hunted = arguments.hunt(0..1);
     let probe = Hunt { until_us: hunted.until_us.min(PROBE_US), ..hunted.clone() };
     let came = hunt(&probe, 1, |options| arguments.restrict(options), |_| true);
+
     let mut digest = Digest::default();
     if let Some(run) = came.first.or(came.held) {
         digest.bytes(run.recording.to_json().as_bytes());
@@ -105,6 +109,7 @@ fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
     if came.cancelled {
         return Err(Fail::Interrupted("stopped by Ctrl-C before the first run.".into()));
     }
+
     Ok(Recipe {
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
@@ -119,13 +124,15 @@ fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
     })
 }
 
-/// Turns one rule off, and sees whether that is found: if not, that nothing else is found would say nothing.
+/// Checks that the campaign can find bugs at all: with the rule of `--canary` off, some run has to violate a
+/// property.
 pub fn canary(arguments: &Arguments, from: u64) -> Result<Option<Rule>, Fail> {
     let Some(rule) = arguments.canary else { return Ok(None) };
     let hunted = arguments.hunt(from..from.saturating_add(CANARY_RUNS));
     if !hunted.off.is_on(rule) {
         return Err(Fail::Sentence(format!("--canary: ‘{rule}’ is off anyway. Choose another rule.")));
     }
+
     let off = hunted.off.set(rule, false);
     let hunted = Hunt { off, all: false, ..hunted };
     let came = hunt(&hunted, threads(arguments.threads), |options| arguments.restrict(options), |_| true);
@@ -140,15 +147,15 @@ pub fn canary(arguments: &Arguments, from: u64) -> Result<Option<Rule>, Fail> {
     }
 }
 
-/// Where the results come together.
+/// Adds the results of runs to a shard, shows progress, and saves the file periodically.
 pub struct Desk {
     pub path: PathBuf,
     pub shard: Shard,
-    /// When it was last written.
+    /// When the file was last written.
     kept: Instant,
-    /// Why it could not be.
+    /// The error that stopped the work, if any.
     pub trouble: Option<Fail>,
-    /// How many runs there were before, and since when there have been more.
+    /// The shard's number of runs when this process started, and the time of that start.
     begun: (u64, Instant),
     until: Option<Instant>,
     progress: Progress,
@@ -165,8 +172,8 @@ impl Desk {
         Desk { path, shard, kept: now, trouble: None, begun, until, progress: Progress::new() }
     }
 
-    /// Writes the file, unless another worker of the same shard has come further: then what that one has done counts, and
-    /// ours goes on behind it. Whether it was written.
+    /// Saves the shard and returns `true`. If another worker has saved more progress on the same shard,
+    /// adopts that progress instead and returns `false`.
     pub fn keep(&mut self) -> Result<bool, Fail> {
         self.shard.worked_ms += self.kept.elapsed().as_millis() as u64;
         self.kept = Instant::now();
@@ -177,22 +184,25 @@ impl Desk {
                 return Ok(false);
             }
         }
+
         let next = self.shard.next();
         self.shard.given_up.retain(|(seed, _)| seed.0 >= next);
         self.shard.save(&self.path)?;
         Ok(true)
     }
 
-    /// Takes in the next run. Whether to go on.
+    /// Adds the next seed's result. Returns `false` if saving failed, or another worker's progress was
+    /// adopted.
     pub fn take(&mut self, sums: Sums, every: Duration) -> bool {
         self.shard.sums.add(sums);
         let Desk { shard, begun: (before, since), until, progress, .. } = self;
         progress.show(|| {
             let done = shard.sums.runs;
             let all = shard.end.map_or(u64::MAX, |end| end.0) - shard.from.0;
-            // What another worker has done may have taken the place of ours.
+            // `done` can be below `before` after another worker's shard was adopted.
             how_far((done.saturating_sub(*before), done, all), since.elapsed(), shard.sums.hits(), *until)
         });
+
         if self.kept.elapsed() < every {
             return true;
         }
@@ -203,7 +213,7 @@ impl Desk {
     }
 }
 
-/// Does the seeds that are left, until something is in the way.
+/// Runs the remaining seeds, until the time is up, Ctrl-C is pressed, or the shard can't be saved.
 fn go_through(arguments: &Arguments, hunted: &Hunt, desk: &Arc<Mutex<Desk>>, watchman: &Watchman) {
     let (seeds, given_up) = {
         let shard = &lock(desk).shard;
@@ -216,16 +226,18 @@ fn go_through(arguments: &Arguments, hunted: &Hunt, desk: &Arc<Mutex<Desk>>, wat
         watchman.during(seed, || {
             let one = Hunt { seeds: seed..seed + 1, ..hunted.clone() };
             let came = hunt(&one, 1, |options| arguments.restrict(options), |_| true);
-            // What was called off in the middle counts for nothing.
+            // A cancelled run is incomplete, so it is not counted.
             (!came.cancelled).then(|| Sums::of(came))
         })
     };
+
     for_seeds(seeds, threads(arguments.threads), run, |_, sums| {
         sums.is_some_and(|sums| lock(desk).take(sums, arguments.save_every)) && go_on(arguments)
     });
 }
 
-/// What to do about a run that does not come back: it is noted, and the program starts again behind it.
+/// Returns the handler for a run that panics or hangs. It records the seed in the shard, and restarts the
+/// program.
 fn give_up(desk: &Arc<Mutex<Desk>>, arguments: &Arguments) -> impl Fn(u64, Unfinished) + Send + Sync + use<> {
     let desk = Arc::clone(desk);
     let until = arguments.budget;
@@ -236,11 +248,13 @@ fn give_up(desk: &Arc<Mutex<Desk>>, arguments: &Arguments) -> impl Fn(u64, Unfin
             Unfinished::TimeLimit => "took longer than --run-limit".into(),
         };
         complain(&format!("the run of seed {seed} {what}. It counts as a find, and the others go on."));
+
         desk.shard.given_up.push((Seed(seed), why));
         if let Err(Fail::Sentence(why)) = desk.keep() {
             complain(&why);
             exit(2);
         }
+
         let mut words: Vec<OsString> = env::args_os().skip(1).collect();
         if let Some(until) = until {
             let left = until.saturating_duration_since(Instant::now()).as_millis().max(1);
@@ -250,7 +264,7 @@ fn give_up(desk: &Arc<Mutex<Desk>>, arguments: &Arguments) -> impl Fn(u64, Unfin
     }
 }
 
-/// Becomes the same program anew: nothing else ends a thread that does not come back.
+/// Replaces this process with a new one, which is the only way to end a stuck thread.
 fn start_again(words: &[OsString]) -> ! {
     let mut again = Command::new(env::current_exe().unwrap_or_else(|_| "wavetank".into()));
     again.args(words);
@@ -292,7 +306,7 @@ pub fn how_far(
     )
 }
 
-/// A stretch of real time, as exactly as anybody wants to know it.
+/// Formats a duration in at most two units, such as `3 min 05 s`.
 pub fn lasting(time: Duration) -> String {
     match time.as_secs() {
         seconds @ 0..60 => format!("{seconds} s"),
@@ -301,7 +315,7 @@ pub fn lasting(time: Duration) -> String {
     }
 }
 
-/// What came of a shard, for people.
+/// Summarises a shard's progress and findings as text.
 pub fn told(path: &Path, shard: &Shard) -> String {
     let Shard { sums, from, .. } = shard;
     let (runs, minutes) =

@@ -51,6 +51,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
     if let Some(path) = &arguments.svg {
         not_over(path, &arguments.file)?;
     }
+
     let bounds = Bounds { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
     interrupt::heeded();
     let mut progress = Progress::new();
@@ -63,6 +64,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
         !interrupt::asked()
     });
     drop(progress);
+
     let words = if arguments.json {
         json(&account, &judgement, arguments)
     } else {
@@ -73,6 +75,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
         let drawn = svg(&picture(&account, &judgement));
         if is_standard(path) { report(&drawn)? } else { write(path, &drawn)? }
     }
+
     let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
     Ok(match judgement.verdict {
         Verdict::Yes => End::Held,
@@ -82,7 +85,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
     })
 }
 
-/// The result for people.
+/// Formats the verdict and the remarks as text.
 fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
     let count = count(account.places.len() as u64, "operation");
     let verdict = match &judgement.verdict {
@@ -95,7 +98,7 @@ fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Stri
         .fold(verdict, |told, remark| told + &printable(remark) + "\n")
 }
 
-/// How the file was read, and what a verdict against it has assumed.
+/// Returns notes on how the file was read, and on the initial values that a negative verdict assumes.
 fn remarks(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Vec<String> {
     let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && arguments.initial.is_none();
     let assumed =
@@ -117,6 +120,7 @@ fn told_of_failure(account: &Account, failure: &Failure) -> String {
         );
         told += &lines(&order[from..]);
     }
+
     if let [_, others @ ..] = &nowhere[..]
         && !others.is_empty()
     {
@@ -142,6 +146,7 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
         (!keys.is_empty()).then(|| names.join(", ") + &more)
     };
+
     let steps = reached(Bound::Steps).map(|keys| {
         let steps = arguments.steps.unwrap_or(u64::MAX);
         let were = if steps == 1 { "step was" } else { "steps were" };
@@ -153,6 +158,7 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
     });
     let stopped =
         reached(Bound::Stopped).map(|keys| format!("Stopped before the search for {keys} was finished.\n"));
+
     let progress = judgement.progress;
     let judged = format!(
         "Linearizable so far: {} of {}, after {}.\n",
@@ -163,7 +169,7 @@ fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
     [steps, memory, stopped, Some(judged)].into_iter().flatten().collect()
 }
 
-/// The result for programs: one line.
+/// The output of `check-history --json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Line<'a> {
@@ -210,6 +216,7 @@ fn json(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Stri
             ("notLinearizable", Some(account.sentence(failure)))
         }
     };
+
     let line = Line {
         format: "wavetank-check-history",
         version: 1,
@@ -224,7 +231,7 @@ fn json(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Stri
     json_line(&line)
 }
 
-/// A sentence with its end.
+/// Adds a full stop to a sentence that lacks one.
 fn ended(why: &str) -> String {
     if why.ends_with(['.', '?']) { why.into() } else { format!("{why}.") }
 }

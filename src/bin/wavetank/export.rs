@@ -1,4 +1,4 @@
-//! `wavetank export`: a run, told to other programs.
+//! `wavetank export`: replays a run, and writes it in another program's format.
 
 use crate::input::{Source, time, told};
 use crate::interrupt;
@@ -48,6 +48,7 @@ pub fn export(arguments: &Arguments) -> CameOut {
     if let Some(why) = form.objection(&recording) {
         return Err(about(file, why));
     }
+
     let mut sink = Sink::create(arguments.out.as_deref(), file)?;
     let done = {
         let (mut out, remark) = (&mut sink, |remark| complain(&String::from(remark)));
@@ -61,7 +62,7 @@ pub fn export(arguments: &Arguments) -> CameOut {
     }
 }
 
-/// Shows how far it is.
+/// Shows the progress of an export, and stops it on Ctrl-C.
 struct Watch {
     end_us: u64,
     progress: Progress,

@@ -1,7 +1,7 @@
 //! `wavetank fuzz`: random faults, a run for each seed, until a property is violated.
 //!
-//! A seed names its storm within one version only: what befalls the cluster is planned by `sim::chaos`, which
-//! may plan differently in the next. So the version is printed beside each seed; a recording stays.
+//! A seed gives the same run only within one version, because `sim::chaos` may generate other faults in the
+//! next. So the version is printed beside each seed. A recording stays valid across versions.
 
 use crate::campaign::{canary, how_far, work};
 use crate::input::{deadline, length, seeds, shard, wait};
@@ -92,7 +92,7 @@ pub struct Arguments {
 const AFTER: &str = "\
 A seed gives the same run only within one version of wavetank, which the output names. --out keeps the run itself.";
 
-/// The version within which a seed names its storm.
+/// Printed beside seeds, which give the same runs only within one version.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -127,7 +127,7 @@ impl Ending {
 }
 
 impl Arguments {
-    /// The hunt that was asked for, over these seeds.
+    /// Returns the fuzzer's configuration for these seeds.
     pub fn hunt(&self, seeds: Range<u64>) -> Hunt {
         Hunt {
             plan: match self.plan {
@@ -144,23 +144,25 @@ impl Arguments {
         }
     }
 
-    /// Restricts a run's options, if that was asked for.
+    /// Applies `--paper` to a run's options.
     pub fn restrict(&self, options: &mut Options) {
         if self.paper {
             *options = options.clone().restricted_to_paper();
         }
     }
 
-    /// Whether the time is up.
+    /// Whether the time of `--budget` has run out.
     pub fn is_over(&self) -> bool {
         self.budget.is_some_and(|end| Instant::now() >= end)
     }
 
-    /// The seeds of this shard. Where none are given, as many as there are from a random one on.
+    /// Returns the seeds of this shard. Without `--seeds`, the range starts at a random seed and is
+    /// open-ended.
     fn part(&self) -> Range<u64> {
         match &self.seeds {
             Some(seeds) => part(seeds, self.shard),
-            // The standard library keys its hash tables at random. Half of all numbers leave room behind the seed.
+            // `RandomState` is std's source of randomness. Halving the number leaves room for the seeds after
+            // it.
             None => RandomState::new().hash_one(0) >> 1..u64::MAX,
         }
     }
@@ -172,7 +174,8 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
             "--out and --keep name the same file. Choose two different files.".into(),
         ));
     }
-    // A longer run could not be done again from its recording.
+
+    // A recording can't be longer than `RUN_US_MAX`, so a longer run could not be replayed.
     let ending_us = if let Ending::Never = arguments.ending { 0 } else { ENDING_US };
     if arguments.length + ending_us > RUN_US_MAX {
         return Err(Fail::Sentence(format!(
@@ -183,19 +186,22 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
             (RUN_US_MAX - ending_us) / 1_000_000
         )));
     }
+
     let seeds = arguments.part();
     if let Some(folder) = &arguments.out_dir {
         return work(arguments, folder, seeds);
     }
+
     canary(arguments, seeds.start)?;
     let mut hunted = arguments.hunt(seeds);
     let restrict = |options: &mut Options| arguments.restrict(options);
     let mut came = hunt(&hunted, threads(arguments.threads), restrict, watch(&hunted, arguments.budget));
     if arguments.seeds.is_none() && arguments.is_over() {
-        // The time says which seed is the last one.
+        // Without `--seeds`, running out of time is the normal end.
         hunted.seeds.end = hunted.seeds.start + came.runs;
         came.cancelled = false;
     }
+
     let words =
         if arguments.json { json(&hunted, arguments, &came) } else { told(&hunted, arguments, &came) };
     // Where one of them goes to standard output, the words do not.
@@ -206,6 +212,7 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
             arguments.saving.save(&run.recording, path)?;
         }
     }
+
     Ok(match came {
         Report { cancelled: true, .. } if interrupt::asked() => End::Interrupted,
         Report { hits: 1.., .. } if !arguments.finds_ok => End::Not,
@@ -214,7 +221,7 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
     })
 }
 
-/// The seeds of a shard: parts of the same length, but for the remainder.
+/// Returns the seeds of shard `i` of `n`. The shards differ in length by at most one.
 pub fn part(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
     let Some((which, of)) = shard else { return seeds.clone() };
     let length = u128::from(seeds.end - seeds.start);
@@ -222,14 +229,14 @@ pub fn part(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
     end(which - 1)..end(which)
 }
 
-/// The shard that has this seed.
+/// Returns the number of the shard, counted from 1, that contains `seed`.
 pub fn shard_of(seeds: &Range<u64>, seed: u64, of: u64) -> u64 {
     let length = u128::from(seeds.end - seeds.start);
-    // The first one that ends behind it.
+    // That is the first shard whose end lies after the seed.
     (u128::from(seed - seeds.start + 1) * u128::from(of)).div_ceil(length) as u64
 }
 
-/// Shows how far it is, until the time is up.
+/// Returns a callback that shows progress, and stops the fuzzer at the deadline.
 fn watch(hunted: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
     let of = hunted.seeds.end - hunted.seeds.start;
     let (mut progress, begun) = (Progress::new(), Instant::now());
@@ -239,7 +246,7 @@ fn watch(hunted: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool +
     }
 }
 
-/// The command that does one seed again.
+/// Returns the command line that repeats the run of one seed.
 fn again(arguments: &Arguments, seed: u64) -> String {
     let mut text = format!("wavetank fuzz --seeds {seed}..{}", seed.saturating_add(1));
     if let Plan::All = arguments.plan {
@@ -266,7 +273,7 @@ fn again(arguments: &Arguments, seed: u64) -> String {
     text
 }
 
-/// What came of it, for people.
+/// Formats the result as text: the verdict, and then statistics.
 fn told(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
     let seeds = &hunted.seeds;
     let mut text = format!(
@@ -311,13 +318,13 @@ fn told(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
     text
 }
 
-/// What came of it, for programs: one line.
+/// The output of `fuzz --json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Line<'a> {
     format: &'static str,
     version: u32,
-    /// Within which version of wavetank the seeds name these storms.
+    /// The program's version, within which the seeds give these runs.
     wavetank: &'static str,
     semantics: u32,
     seeds: [String; 2],
@@ -331,10 +338,10 @@ struct Line<'a> {
     simulated_us: u64,
     counts: &'a Counts,
     hits: u64,
-    /// Whether Ctrl-C or the time ended it before all seeds had their runs.
+    /// Whether Ctrl-C or `--budget` stopped the fuzzer before the last seed.
     interrupted: bool,
     violations: &'a BTreeMap<Property, u64>,
-    /// The first seed in whose run everything held.
+    /// The first seed whose run violated no property.
     held: Option<String>,
     first: Option<First<'a>>,
 }

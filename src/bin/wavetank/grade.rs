@@ -1,4 +1,4 @@
-//! `wavetank grade`: what a class has handed in, held against a lesson.
+//! `wavetank grade`: grades the files that students have handed in for a lesson.
 
 use crate::builtin::lesson_text;
 use crate::input::unreadable;
@@ -36,13 +36,14 @@ checked in this way; a file that was edited since it was saved is reported.";
 
 pub fn grade(arguments: &Arguments) -> CameOut {
     let lesson = &arguments.assignment;
-    // Its folders tell it from lessons of the same name. A built-in lesson has none.
+    // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
     let file = std::path::absolute(lesson).ok().filter(|file| file.is_file());
     let class = Class::new(&file.as_ref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
     let mut class = class.map_err(|why| about(lesson, why))?;
     if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
         class.set_address(&address);
     }
+
     read_class(&mut class, &arguments.files)?;
     let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
     let Report { text, warnings, is_complete, .. } = class.report(arguments.format, &name);
@@ -50,6 +51,7 @@ pub fn grade(arguments: &Arguments) -> CameOut {
     let no_files =
         || Fail::Sentence("no .json file is there. Name the folder with the learners' files.".into());
     let text = text.ok_or_else(no_files)?;
+
     if let Some(path) = &arguments.xlsx {
         arguments.files.iter().chain([lesson]).try_for_each(|input| not_over(path, input))?;
         write_bytes(path, &workbook(&class.table()))?;

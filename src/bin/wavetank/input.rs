@@ -18,7 +18,7 @@ use wavetank::timeline::{
 };
 use wavetank::{explain, import};
 
-/// A recording, and how it is to be done differently.
+/// The arguments that name a recording and change how it is replayed.
 #[derive(Args)]
 pub struct Source {
     /// The run: a file saved on the page, a recording, or a link; `-` is standard input
@@ -39,7 +39,7 @@ pub struct Source {
 }
 
 impl Source {
-    /// Reads the recording, with what is to be different about it.
+    /// Reads the recording, and applies `--on`, `--off`, `--paper` and `--until`.
     pub fn recording(&self) -> Result<Recording, Fail> {
         let mut recording = recording(&self.file)?;
         self.change_rules(&mut recording)?;
@@ -54,11 +54,12 @@ impl Source {
         Ok(recording)
     }
 
-    /// The rules that were asked for hold whatever the recording does to them.
+    /// Applies `--on` and `--off` to the setup, and to every action that switches rules.
     fn change_rules(&self, recording: &mut Recording) -> Result<(), Fail> {
         if let Some(rule) = self.off.iter().find(|rule| self.on.contains(rule)) {
             return Err(Fail::Sentence(format!("‘{rule}’ can't be both on and off. Remove --on or --off.")));
         }
+
         let changed = |rules: Rules| {
             let off = self.off.iter().fold(rules, |rules, &rule| rules.set(rule, false));
             self.on.iter().fold(off, |rules, &rule| rules.set(rule, true))
@@ -73,8 +74,8 @@ impl Source {
     }
 }
 
-/// The same timings, network, disks and clients, over the protocol of Figure 2. What the recording asks
-/// for beyond that is refused in the run, and its trace says so.
+/// Restricts the protocol to Figure 2, keeping timings, network, disks and clients. Actions that need an
+/// extension are refused during the replay, as the trace shows.
 fn restrict_to_paper(recording: &mut Recording) {
     let setup = &mut recording.setup;
     setup.options = setup.options.clone().restricted_to_paper();
@@ -85,11 +86,12 @@ fn restrict_to_paper(recording: &mut Recording) {
     }
 }
 
-/// Reads a recording: of a document, the branch that is shown. A link may stand in the place of a file.
+/// Reads a recording from a file or a shared link. Of a document with several branches, returns the current
+/// one.
 pub fn recording(path: &Path) -> Result<Recording, Fail> {
     let link = path.to_str().filter(|text| is_link(text) && !path.exists());
     let (name, text) = match link {
-        // Nobody wants to read the whole link in a complaint about it.
+        // A link is too long to quote in an error message.
         Some(link) => (Path::new("the link"), link.to_owned()),
         None => (path, text(path, TEXT_MAX as u64)?),
     };
@@ -97,6 +99,7 @@ pub fn recording(path: &Path) -> Result<Recording, Fail> {
         let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
         return Err(about(name, format!("this file holds {runs} runs, one in each line. {advice}")));
     }
+
     let document = Document::from_text(&text).map_err(|why| about(name, told_of_document(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
     let branch = branch.ok_or_else(|| about(name, "there is no branch in it."))?;
@@ -104,7 +107,7 @@ pub fn recording(path: &Path) -> Result<Recording, Fail> {
     Ok(branch.recording)
 }
 
-/// A recording of an earlier meaning may run differently here: then a line on standard error says so.
+/// Warns on standard error if a recording made under older semantics may replay differently.
 fn say_how_it_stands(name: &Path, branch: &BranchData) -> Result<(), Fail> {
     let made_by = branch.recording.semantics;
     if made_by < SEMANTICS {
@@ -116,7 +119,7 @@ fn say_how_it_stands(name: &Path, branch: &BranchData) -> Result<(), Fail> {
     Ok(())
 }
 
-/// Why a document can't be used, to somebody at a terminal.
+/// Words a document's error, with advice for users of the command line.
 fn told_of_document(why: &DocumentError) -> String {
     match why {
         DocumentError::Newer(version) | DocumentError::Link(LinkError::Newer(version)) => format!(
@@ -129,7 +132,7 @@ fn told_of_document(why: &DocumentError) -> String {
     }
 }
 
-/// Why a recording can't be used, to somebody at a terminal.
+/// Words a recording's error, with advice for users of the command line.
 pub fn told(why: &RecordingError) -> String {
     match why {
         RecordingError::Newer(format) => format!(
@@ -199,7 +202,7 @@ pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Fail> {
     Ok(files)
 }
 
-/// A time in microseconds: `10s`, `1500ms`, `2m`, `0.5s`, `1h`.
+/// Parses a simulated time, such as `10s`, `1500ms` or `0.5s`, into microseconds.
 pub fn time(text: &str) -> Result<u64, String> {
     match span(text)? {
         (whole, _) if whole > u128::from(RUN_US_MAX) => Err(longest()),
@@ -209,7 +212,7 @@ pub fn time(text: &str) -> Result<u64, String> {
     }
 }
 
-/// A stretch of real time that is not 0.
+/// Parses a real duration greater than 0.
 pub fn wait(text: &str) -> Result<Duration, String> {
     match span(text)? {
         (0, _) => Err("use a time longer than 0, such as 10m".into()),
@@ -217,12 +220,12 @@ pub fn wait(text: &str) -> Result<Duration, String> {
     }
 }
 
-/// The moment at which so much real time will have gone by.
+/// Parses a real duration, and returns the instant that far from now.
 pub fn deadline(text: &str) -> Result<Instant, String> {
     Instant::now().checked_add(wait(text)?).ok_or_else(|| "this is longer than any machine runs".into())
 }
 
-/// A time in microseconds, and whether there is a part of one left.
+/// Parses a time into whole microseconds, and whether a fraction of one remains.
 fn span(text: &str) -> Result<(u128, bool), String> {
     const EXAMPLES: &str = "use a time such as 10s, 1500ms or 2m";
     let (number, unit) = parted(text);
@@ -242,7 +245,7 @@ fn longest() -> String {
     format!("a run can last at most {} h ({RUN_US_MAX} us)", RUN_US_MAX / 3_600_000_000)
 }
 
-/// A number, and the unit behind it.
+/// Splits `10ms` into `10` and `ms`.
 fn parted(text: &str) -> (&str, &str) {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
@@ -252,14 +255,15 @@ fn parted(text: &str) -> (&str, &str) {
 /// How many digits after the point count. Further digits are only checked for being all 0.
 const DIGITS_MAX: usize = 18;
 
-/// A number times `unit`, as far as that is whole, and whether there is a part left. What is too large to be
-/// reckoned with stays too large for everything.
+/// Multiplies a decimal number by `unit`. Returns the whole part, and whether a fraction remains. An overflow
+/// saturates, so that callers reject the result as too large.
 fn scaled(number: &str, unit: u64) -> Option<(u128, bool)> {
     let (whole, part) = number.split_once('.').unwrap_or((number, "0"));
     let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     if !digits(whole) || !digits(part) {
         return None;
     }
+
     let (part, finer) = part.split_at(part.len().min(DIGITS_MAX));
     let one = 10_u128.pow(part.len() as u32);
     let whole = whole.parse().unwrap_or(u128::MAX).saturating_mul(one);
@@ -267,7 +271,7 @@ fn scaled(number: &str, unit: u64) -> Option<(u128, bool)> {
     Some((scaled / one, scaled % one > 0 || finer.bytes().any(|digit| digit != b'0')))
 }
 
-/// A time that is not 0.
+/// Parses a simulated time greater than 0 into microseconds.
 pub fn length(text: &str) -> Result<u64, String> {
     match time(text)? {
         0 => Err("use a time longer than 0, such as 60s".into()),
@@ -275,7 +279,7 @@ pub fn length(text: &str) -> Result<u64, String> {
     }
 }
 
-/// A size in bytes: `2GiB`, `500MiB`, `100MB`; a part of a byte is left out.
+/// Parses a size, such as `2GiB` or `100MB`, into bytes, rounding down.
 pub fn bytes(text: &str) -> Result<u64, String> {
     const EXAMPLES: &str = "use a size such as 500MiB or 2GiB";
     let (number, unit) = parted(text);
@@ -294,7 +298,7 @@ pub fn bytes(text: &str) -> Result<u64, String> {
     u64::try_from(bytes).map_err(|_| format!("the maximum is {} bytes", u64::MAX))
 }
 
-/// Seeds: `0..1000` is a thousand of them, the last is 999.
+/// Parses a half-open range of seeds, such as `0..1000`.
 pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     let (from, to) = text.split_once("..").ok_or("use two numbers such as 0..1000")?;
     let (from, to) = (whole(from)?, whole(to)?);
@@ -304,7 +308,7 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     Ok(from..to)
 }
 
-/// A part of several: `2/8`.
+/// Parses `2/8`, the second of eight shards.
 pub fn shard(text: &str) -> Result<(u64, u64), String> {
     let (which, of) = text.split_once('/').ok_or("use a part such as 2/8, the second of eight")?;
     let (which, of) = (whole(which)?, whole(of)?);

@@ -1,5 +1,5 @@
-//! Ctrl-C. Before a command has begun its work, it ends the program at once. From then on the first one asks the
-//! command to end with what it has, and the second one ends the program at once.
+//! Handles Ctrl-C. By default it ends the program at once. After a command calls [`heeded`], the first Ctrl-C
+//! only asks it to stop with partial results, and the second ends the program.
 
 use signal_hook::consts::SIGINT;
 use signal_hook::flag::{register, register_conditional_shutdown};
@@ -7,35 +7,36 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::{fmt, io};
 
-/// What a shell makes of a program that Ctrl-C has ended: 128 and the number of the signal.
+/// The conventional exit code after Ctrl-C: 128 plus the number of SIGINT.
 pub const CODE: u8 = 130;
 
-/// Whether a command is asked to end.
+/// Whether a signal has asked the command to stop.
 static ASKED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 /// Whether Ctrl-C ends the program at once.
 static AT_ONCE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool::new(true)));
 
-/// Has Ctrl-C do what is said above. Where a system has no such signal, it ends the program as it always did.
+/// Installs the signal handlers. If that fails, Ctrl-C keeps its default effect.
 pub fn listen() {
     let flag = |flag: &Arc<AtomicBool>| Arc::clone(flag);
-    // What a signal does is done in this order.
+    // Handlers run in the order of registration, so the first Ctrl-C arms the shutdown for the second.
     let _ = register_conditional_shutdown(SIGINT, i32::from(CODE), flag(&AT_ONCE))
         .and_then(|_| register(SIGINT, flag(&AT_ONCE)))
         .and_then(|_| register(SIGINT, flag(&ASKED)));
 }
 
-/// Work begins that looks at this flag: where it is set, it is to end with what it has.
+/// Makes the next Ctrl-C set the returned flag instead of ending the program. The caller has to poll the
+/// flag.
 pub fn heeded() -> Arc<AtomicBool> {
     AT_ONCE.store(false, Ordering::Relaxed);
     Arc::clone(&ASKED)
 }
 
-/// Whether Ctrl-C was pressed since then.
+/// Whether Ctrl-C has asked the command to stop.
 pub fn asked() -> bool {
     ASKED.load(Ordering::Relaxed)
 }
 
-/// Why a run is not told to its end after Ctrl-C.
+/// The error that aborts a replay after Ctrl-C.
 #[derive(Debug)]
 pub struct Stopped;
 
@@ -47,7 +48,7 @@ impl fmt::Display for Stopped {
 
 impl std::error::Error for Stopped {}
 
-/// For those who are told a run: whether to go on.
+/// Returns an error after Ctrl-C, so that a listener can abort its replay.
 pub fn go_on() -> io::Result<()> {
     if asked() { Err(io::Error::other(Stopped)) } else { Ok(()) }
 }

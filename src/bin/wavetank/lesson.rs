@@ -1,4 +1,4 @@
-//! `wavetank lesson check`: whether lessons do what they say.
+//! `wavetank lesson`: checks, lists and exports lessons, and finds the fewest moves that solve a challenge.
 
 use crate::builtin::{lesson_text, lessons};
 use crate::limits::{Limits, end, look};
@@ -76,12 +76,14 @@ fn par(file: &Path, limits: &Limits) -> CameOut {
     if lesson.par.is_some_and(|par| !par.proven) {
         return shortest_known(file, &text, &lesson);
     }
+
     let (start, quest) = lesson.quest().map_err(|flaw| about(file, flaw.to_string()))?;
     let found = look(&limits.apply(quest));
     let Some(steps) = &found.run else {
         report("Not found within these limits.\n")?;
         return Ok(end(found.ended));
     };
+
     let mut said = format!("par: {}\n", steps.len());
     tell(start, &[], limits.grain(), steps, &mut said)?;
     report(&said)?;
@@ -97,6 +99,7 @@ fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CameOut {
     let (par, script) = best.ok_or_else(|| {
         about(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
     })?;
+
     let commands: Vec<&str> =
         script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
     report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
@@ -109,6 +112,7 @@ fn check(files: &[PathBuf], states: bool) -> CameOut {
         let text = lesson_text(path)?;
         let flaws = flaws(&text);
         good &= flaws.is_empty();
+
         let name = path.display();
         // Writing to a string never fails.
         for Flaw { line, what } in &flaws {
@@ -121,20 +125,21 @@ fn check(files: &[PathBuf], states: bool) -> CameOut {
             let _ = writeln!(said, "{name}: good");
         }
     }
+
     report(&said)?;
     Ok(if good { End::Held } else { End::Not })
 }
 
-/// What is wrong with a lesson: its grammar, or else what it does.
+/// Returns a lesson's syntax errors, or else the errors found by playing it.
 fn flaws(text: &str) -> Vec<Flaw> {
     parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown))
 }
 
-/// The states that a lesson goes through.
+/// Lists the cluster's state at each step of a lesson, for `--states`.
 fn told(lesson: &Lesson) -> String {
     let mut words = String::new();
     for (number, step) in lesson.steps.iter().enumerate() {
-        // What can't be done is among the flaws.
+        // A step that can't be opened is reported among the lesson's errors.
         let Ok(mut run) = lesson.opening(number) else { continue };
         let mut tell = |what: &str, run: &Run| {
             let at_ms = run.world().now_us() / 1000;
@@ -145,6 +150,7 @@ fn told(lesson: &Lesson) -> String {
             let _ = step.happen(&mut run);
             tell("predicted", &run);
         }
+
         let ways = |name, ways: &[Script]| ways.iter().map(|way| (name, way.clone())).collect::<Vec<_>>();
         for (name, way) in [ways("solution", &step.solutions), ways("wrong way", &step.wrong_ways)].concat() {
             let mut run = run.clone();

@@ -1,4 +1,4 @@
-//! How far a search goes, as `search` and `reach` are told.
+//! The arguments that limit a state-space search, and the text that describes those limits.
 
 use crate::input::bytes;
 use crate::interrupt;
@@ -62,7 +62,7 @@ impl Limits {
         Rules::without(&self.off)
     }
 
-    /// How fine the steps are.
+    /// The granularity of the search's steps.
     pub fn grain(&self) -> Step {
         match self.grain {
             Grain::Gesture => Step::Gesture,
@@ -70,7 +70,7 @@ impl Limits {
         }
     }
 
-    /// The search within what was asked for; where nothing was, within the bounds that it has.
+    /// Overrides the limits of `usual` with those given on the command line.
     pub fn apply(&self, usual: Search) -> Search {
         let bounds = Bounds {
             term_max: self.terms.unwrap_or(usual.bounds.term_max),
@@ -87,7 +87,7 @@ impl Limits {
     }
 }
 
-/// Searches, and shows on a terminal how far it is.
+/// Runs a search, with a progress line.
 pub fn look(within: &Search) -> Found {
     let mut progress = Progress::new();
     search(within, |at| {
@@ -100,7 +100,7 @@ pub fn look(within: &Search) -> Found {
     })
 }
 
-/// How a command ends whose search ended so.
+/// Maps the reason why a search stopped to an exit status.
 pub fn end(ended: Ended) -> End {
     match ended {
         Ended::Found => End::Held,
@@ -110,7 +110,7 @@ pub fn end(ended: Ended) -> End {
     }
 }
 
-/// How a search ended, for programs.
+/// Returns the name of a stop reason in JSON output.
 pub fn name(ended: Ended) -> &'static str {
     match ended {
         Ended::Found => "found",
@@ -143,7 +143,7 @@ pub fn bounds(within: &Search) -> String {
     bounds.join(", ")
 }
 
-/// Bounds to try instead, as they are written; nothing where there are none.
+/// Suggests other limits as flags, such as `--terms 5`. `None` if no change would help.
 pub fn flags(within: &Search, found: &Found) -> Option<String> {
     let flag = |(bound, value): (Bound, u64)| format!("--{} {value}", bound.name());
     let flags: Vec<String> = advice(within, found).into_iter().map(flag).collect();
@@ -156,13 +156,14 @@ pub fn explored(found: &Found) -> String {
     format!("{states} and {steps} explored")
 }
 
-/// A size as it is given: in the largest unit that leaves nothing over.
+/// Formats a size in the largest unit that divides it exactly.
 pub fn size(bytes: u64) -> String {
     let units = [(1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")];
     let unit = units.into_iter().find(|(unit, _)| bytes >= *unit && bytes.is_multiple_of(*unit));
     unit.map_or_else(|| count(bytes, "byte"), |(unit, name)| format!("{} {name}", bytes / unit))
 }
 
+/// Formats a number with its noun: `1 run`, `2 runs`.
 pub fn count(number: u64, what: &str) -> String {
     format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }

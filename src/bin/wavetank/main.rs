@@ -1,7 +1,4 @@
-//! The command line: the same library, natively, on all cores.
-//!
-//! Every command ends with 0 if everything held, 1 if not, 2 if it could not do what was asked, 3 if a bound ended
-//! it, and 130 after Ctrl-C. It says what was wrong and what to do, or how far it came.
+//! The `wavetank` program: parses the command line, runs one command, and returns its exit code.
 
 mod builtin;
 mod campaign;

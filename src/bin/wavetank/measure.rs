@@ -76,6 +76,7 @@ impl Arguments {
 
 pub fn measure(arguments: &Arguments) -> CameOut {
     let (experiment, standard) = (arguments.read_experiment()?, arguments.find_standard_output()?);
+
     interrupt::heeded();
     let mut progress = Progress::new();
     let results = Results::new(experiment).complete(output::threads(arguments.threads), |results| {
@@ -84,6 +85,7 @@ pub fn measure(arguments: &Arguments) -> CameOut {
         !interrupt::asked()
     });
     drop(progress);
+
     let distributions: Vec<Distribution> = results.curves().iter().map(Curve::distribution).collect();
     let words = match arguments.json {
         true => json_line(&summarise(&results, &distributions)),
@@ -101,7 +103,7 @@ pub fn measure(arguments: &Arguments) -> CameOut {
     Ok(if results.is_complete() { End::Held } else { End::Interrupted })
 }
 
-/// The worst trial of all settings, as a document.
+/// Returns the worst trial of all settings as a JSON document that the page opens.
 fn record_worst(results: &Results, distributions: &[Distribution]) -> Option<String> {
     let begun = distributions.iter().enumerate().filter(|(_, it)| it.count() > 0);
     let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(Statistic::Worst))?;
@@ -128,6 +130,7 @@ fn tabulate(results: &Results, distributions: &[Distribution]) -> String {
         let numbers: String = (1..row.len()).map(|at| format!("  {:>1$}", row[at], width(at))).collect();
         format!("{:<1$}{numbers}\n", row[0], width(0))
     };
+
     let (done, all) = results.progress();
     let ending = match results.finding().filter(|_| done == all) {
         Some(finding) => finding.into(),

@@ -1,4 +1,5 @@
-//! `wavetank merge`: adds up the shards of a campaign, says which are missing, and makes one small run of each find.
+//! `wavetank merge`: adds up the shards of a fuzzing campaign, lists missing seeds, and shrinks one run for
+//! each finding.
 
 use crate::campaign::lasting;
 use crate::input::told;
@@ -50,8 +51,9 @@ struct Merged {
     format: &'static str,
     version: u32,
     recipe: Recipe,
-    /// How many files count, and how many have only seeds that another one has.
+    /// The number of shard files that were added up.
     shards: usize,
+    /// The number of files skipped because another file covers all their seeds.
     repeated: usize,
     worked_ms: u64,
     missing: Vec<Missing>,
@@ -61,11 +63,11 @@ struct Merged {
     finds: Vec<Shown>,
 }
 
-/// Seeds of a campaign that have had no run.
+/// The seeds of a campaign that no shard has run.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Missing {
-    /// The seeds of the whole campaign, and in how many shards.
+    /// The campaign's range of seeds, which is divided into `of` shards.
     campaign: [Seed; 2],
     of: u64,
     seeds: u64,
@@ -73,19 +75,20 @@ struct Missing {
     shards: String,
 }
 
-/// A find as it is shown.
+/// One finding in the output of `merge`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Shown {
     what: What,
     runs: u64,
     seed: Seed,
-    /// The number of actions, servers and microseconds of the small run, and where it is.
+    /// The number of actions in the shrunk run. Like the next three fields, `None` if the run panicked or
+    /// hung.
     actions: Option<usize>,
     servers: Option<u8>,
     length_us: Option<u64>,
     file: Option<String>,
-    /// A guest's verdict.
+    /// The failed check, if the campaign tested a user's server.
     #[serde(skip_serializing_if = "Option::is_none")]
     failure: Option<Failure>,
 }
@@ -101,9 +104,11 @@ pub fn merge(arguments: &Arguments) -> CameOut {
         worked_ms += shard.worked_ms;
         sums.add(shard.sums);
     }
+
     let finds = small(sums.finds, arguments.replays)?;
     let folder = arguments.out_dir.as_ref().unwrap_or(&arguments.folders[0]);
     let finds = finds.into_iter().map(|find| show(find, folder)).collect::<Result<Vec<_>, _>>()?;
+
     let Sums { runs, simulated_us, counts, .. } = sums;
     let (format, version) = ("wavetank-merge", 1);
     let merged = Merged {
@@ -119,6 +124,7 @@ pub fn merge(arguments: &Arguments) -> CameOut {
         counts,
         finds,
     };
+
     report(&if arguments.json { json_line(&merged) } else { merged.told() })?;
     Ok(match () {
         () if interrupt::asked() => End::Interrupted,
@@ -130,7 +136,7 @@ pub fn merge(arguments: &Arguments) -> CameOut {
 
 type File = (PathBuf, Shard);
 
-/// All shards in these folders, if they are of one making. What is wrong with any is said at once.
+/// Reads all shards in the folders. Fails with a list of every file that is damaged or has other settings.
 fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
     let (mut files, mut wrong): (Vec<File>, Vec<String>) = Default::default();
     for folder in folders {
@@ -144,6 +150,7 @@ fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
         if paths.is_empty() {
             return Err(about(folder, "there is no shard in it. `wavetank fuzz --out-dir` writes them."));
         }
+
         for path in paths {
             match Shard::read(&path) {
                 Ok(shard) => files.extend(shard.map(|shard| (path, shard))),
@@ -152,6 +159,7 @@ fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
             }
         }
     }
+
     if let Some((first, shard)) = files.first() {
         let other = |(path, there): &File| {
             let other = there.recipe.difference(&shard.recipe)?;
@@ -162,7 +170,8 @@ fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
     if wrong.is_empty() { Ok(files) } else { Err(Fail::Sentence(wrong.join("\n"))) }
 }
 
-/// The shards that count, in the order of their seeds, and how many have only seeds that another one has.
+/// Sorts shards by seed, and drops those that another shard covers. Also returns how many were dropped. A
+/// partial overlap is an error.
 fn distinct(mut files: Vec<File>) -> Result<(Vec<File>, usize), Fail> {
     files.sort_by_key(|(_, shard)| (shard.from, Reverse(shard.next())));
     let (mut distinct, mut repeated): (Vec<File>, usize) = Default::default();
@@ -185,7 +194,7 @@ fn distinct(mut files: Vec<File>) -> Result<(Vec<File>, usize), Fail> {
     Ok((distinct, repeated))
 }
 
-/// What the campaigns lack of which these are shards.
+/// Returns the missing seeds of each campaign that the shards belong to.
 fn missing(files: &[File]) -> Vec<Missing> {
     let campaigns = files.iter().filter_map(|(_, shard)| Some((shard.campaign?, shard.shard[1])));
     let campaigns: BTreeSet<_> = campaigns.collect();
@@ -200,6 +209,7 @@ fn missing(files: &[File]) -> Vec<Missing> {
                 _ => shards.push((first, last)),
             }
         }
+
         let range = |&(first, last): &(u64, u64)| {
             if first == last { first.to_string() } else { format!("{first}-{last}") }
         };
@@ -209,7 +219,7 @@ fn missing(files: &[File]) -> Vec<Missing> {
     campaigns.into_iter().map(lack).filter(|missing| missing.seeds > 0).collect()
 }
 
-/// The seeds among these that have had no run.
+/// Returns the ranges of `seeds` that none of the sorted shards has run.
 fn gaps(seeds: Range<u64>, files: &[File]) -> Vec<Range<u64>> {
     let mut gaps = Vec::new();
     let mut next = seeds.start;
@@ -226,7 +236,7 @@ fn gaps(seeds: Range<u64>, files: &[File]) -> Vec<Range<u64>> {
     gaps
 }
 
-/// The finds, with recordings that are as small as can be and still have the same fingerprint.
+/// Shrinks the recording of each finding, keeping its kind of violation.
 fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
     interrupt::heeded();
     let large = finds.clone();
@@ -239,16 +249,18 @@ fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
         };
         Some(shrink(recording, &Target::Like(like.clone()), replays, |_, _| !interrupt::asked()))
     };
+
     for_seeds(0..large.len() as u64, threads(None), one, |number, shrunk| {
         progress.show(|| format!("{} of {} finds made small", number + 1, large.len()));
         match shrunk {
             Some(Ok(Shrunk { recording, .. })) => finds[number as usize].recording = Some(recording),
-            // What is not made small stays as it is.
+            // Keep the original recording.
             None | Some(Err(NotShrunk::CalledOff)) => {}
             Some(Err(why)) => trouble = trouble.take().or(Some((large[number as usize].seed, why))),
         }
         true
     });
+
     match trouble {
         Some((seed, NotShrunk::Recording(why))) => {
             Err(Fail::Sentence(format!("seed {seed}: {}", told(&why))))
@@ -260,7 +272,7 @@ fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
     }
 }
 
-/// Writes the run of a find, if it has one.
+/// Writes a finding's run, if it has one, into `folder`, and returns its summary.
 fn show(find: Find, folder: &Path) -> Result<Shown, Fail> {
     let Find { what, runs, seed, recording, failure, run } = find;
     let written = match (&what, &recording) {
@@ -281,7 +293,7 @@ fn show(find: Find, folder: &Path) -> Result<Shown, Fail> {
     })
 }
 
-/// Writes a run as the page opens it, under the name of its fingerprint.
+/// Writes a run as a document for the page, named after its violation.
 fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<PathBuf, Fail> {
     fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
     let [property, rule, kinds] = words(like);
@@ -310,7 +322,7 @@ fn words(like: &Fingerprint) -> [String; 3] {
 }
 
 impl Merged {
-    /// What came of it, for people.
+    /// Formats the merged campaign as text.
     fn told(&self) -> String {
         let Merged { recipe, shards, repeated, runs, simulated_us, .. } = self;
         let mut text = format!(
@@ -322,6 +334,7 @@ impl Merged {
             count(simulated_us / 60_000_000, "simulated minute"),
             lasting(Duration::from_millis(self.worked_ms))
         );
+
         if *repeated > 0 {
             let _ = writeln!(
                 text,
@@ -339,6 +352,7 @@ impl Merged {
         for (what, times) in self.counts.iter().filter(|(_, times)| **times > 0) {
             let _ = writeln!(text, "{times:>12} {what}");
         }
+
         if self.finds.is_empty() {
             text.push_str("Nothing was found.\n");
             return text;

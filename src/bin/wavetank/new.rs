@@ -1,4 +1,4 @@
-//! `wavetank new`: the kit and a starter for a Raft server of one's own.
+//! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
 
 use crate::output::{CameOut, End, about, not_written, report, write};
 use clap::{Args, ValueEnum};
@@ -31,8 +31,10 @@ pub fn new(Arguments { language, folder }: &Arguments) -> CameOut {
     if let Some(taken) = [&starter, &kit].into_iter().find(|path| path.symlink_metadata().is_ok()) {
         return Err(about(taken, "exists already, so nothing was written. Choose another folder."));
     }
+
     fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
     files.iter().try_for_each(|(name, text)| write(&folder.join(name), text))?;
+
     let [starter, kit] =
         [&starter, &kit].map(|path| path.strip_prefix(".").unwrap_or(path).to_string_lossy());
     report(&format!(

@@ -1,4 +1,5 @@
-//! `wavetank open`: reads what real systems wrote, tells what happened, and holds it against Raft's properties.
+//! `wavetank open`: reads the logs of real Raft systems, lists their key events, and checks Raft's
+//! properties.
 
 use crate::input::{files_in, pieces};
 use crate::interrupt;
@@ -34,7 +35,7 @@ pub struct Arguments {
     goal: Option<Goal>,
 }
 
-/// The number of lines printed of a story's beginning, and of its end.
+/// How many key events are printed from the start, and from the end, without `--all`.
 const TOLD: usize = 30;
 
 pub fn open(arguments: &Arguments) -> CameOut {
@@ -44,12 +45,14 @@ pub fn open(arguments: &Arguments) -> CameOut {
     if let Some(why) = nothing_read(&accounts) {
         return Err(Fail::Sentence(why.into()));
     }
+
     let opened = accounts.into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
     let opened = opened.collect::<Result<Vec<_>, _>>()?;
     report(&if arguments.json { json(&opened) } else { told(&opened, arguments.all) })?;
     if !all_read {
         return Err(Fail::Sentence("not all files could be read, so the verdicts are incomplete.".into()));
     }
+
     let sought = || opened.iter().filter_map(|opened| opened.goal.as_ref());
     let limit = opened.iter().find_map(|opened| opened.account.limit());
     limit.iter().for_each(|limit| complain(&format!("the verdicts are incomplete: {limit}.")));
@@ -61,7 +64,8 @@ pub fn open(arguments: &Arguments) -> CameOut {
     })
 }
 
-/// Reads what can be read, and says whether that is every file that was named. A folder may also hold files of other kinds.
+/// Reads files and folders. The flag is `false` if a file named directly was unreadable; unreadable files in
+/// a folder only cause a warning.
 fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), Fail> {
     let (mut readings, mut all_read) = (Vec::new(), true);
     for path in paths {
@@ -99,12 +103,12 @@ fn read(path: &Path) -> Result<Reading, Fail> {
     intake.finish().map_err(|why| about(path, why))
 }
 
-/// A file's name as it was given: servers' files are often called alike, in folders of their own.
+/// Returns the whole path as the file's name, since servers' files often differ only in their folders.
 fn name(path: &Path) -> String {
     if path == Path::new("-") { "standard input".into() } else { path.display().to_string() }
 }
 
-/// An account with what came of it.
+/// The merged log of one cluster, with the results of checking it.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Opened {
@@ -153,27 +157,31 @@ impl Opened {
         let Account { system, files, servers, .. } = &self.account;
         let mut text = format!("{}: {}.\n", title(&self.account), count(servers.len() as u64, "server"));
         for file in files {
-            // What is wrong with a file stands below what was read of it.
+            // A file's problems are indented below its summary line.
             let indents = std::iter::once("  ").chain(std::iter::repeat("    "));
             text.extend(indents.zip(view::told(file)).map(|(indent, line)| format!("{indent}{line}\n")));
         }
         text.extend(notes(&self.account).into_iter().map(|note| format!("{note}\n")));
-        // A log of any system knows servers, but no terms.
+
+        // A generic log names servers, but no terms.
         if system.tells_terms() {
             text += "\nServers at the end of their files\n";
             self.standings.iter().for_each(|standing| text += &self.told_of_server(standing));
         }
+
         text += "\nWhat happened\n";
         text += &self.told_story(whole);
+
         text += "\nRaft's properties\n";
         let (unknown, known): (Vec<_>, Vec<_>) =
             self.judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
         known.into_iter().for_each(|judgement| text += &self.told_judgement(judgement));
-        // What can't be judged for the same reason is one line.
+        // Properties that are undecided for the same reason share one line.
         for same in unknown.chunk_by(|one, next| one.sentence == next.sentence) {
             let names = all(same.iter().map(|judgement| judgement.question.name()));
             let _ = writeln!(text, "  {names} cannot be judged: {}.", same[0].sentence);
         }
+
         if let Some(sought) = &self.goal {
             let names = view::goal_names(servers.iter().map(|server| &server.name));
             let _ = writeln!(text, "\nGoal\n  {names}\n  {}", sought.sentence(&self.account));
@@ -212,6 +220,7 @@ impl Opened {
                 .map_or(String::new(), |at| format!("{:.3} s", at.saturating_sub(start) as f64 / 1e6));
             format!("  {time:>12}  {} ({})\n", line.sentence, self.account.place(fact))
         };
+
         let mut text: String = begin.iter().map(line).collect();
         if left > 0 {
             let _ = writeln!(text, "  … {}; --all shows them", count(left as u64, "more line"));

@@ -11,32 +11,31 @@ use tempfile::NamedTempFile;
 use wavetank::import::printable;
 use wavetank::timeline::{Document, Recording};
 
-/// Why a command could not do what was asked.
+/// Why a command failed.
 #[derive(Debug)]
 pub enum Fail {
-    /// Whoever reads the output has closed it.
+    /// The reader closed standard output, as `head` does.
     Closed,
-    /// Ctrl-C was pressed while a run was told: what of it is no more.
+    /// Ctrl-C stopped the command before it had a result. Holds the message to print.
     Interrupted(String),
-    /// What was wrong, where, and what to do.
+    /// A message that says what was wrong, where, and what to do.
     Sentence(String),
 }
 
-/// How a command ended.
+/// The outcome of a command that did not fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Everything held, was found, or was done.
+    /// All properties held, or the request was found or done.
     Held,
-    /// A property was violated, or nothing was found where everything was looked at.
+    /// A property was violated, or an exhaustive search found nothing.
     Not,
-    /// A bound was reached before that was known.
+    /// A limit was reached before the answer was known.
     Bound,
-    /// Ctrl-C was pressed before that was known.
+    /// Ctrl-C was pressed before the answer was known.
     Interrupted,
 }
 
 impl End {
-    /// The exit code that says so.
     pub fn code(self) -> u8 {
         match self {
             End::Held => 0,
@@ -47,15 +46,14 @@ impl End {
     }
 }
 
-/// How a command ended, or why it could not do what was asked.
 pub type CameOut = Result<End, Fail>;
 
-/// Something is wrong with a file.
+/// Returns an error whose message begins with the file's path.
 pub fn about(path: &Path, what: impl std::fmt::Display) -> Fail {
     Fail::Sentence(format!("{}: {what}", path.display()))
 }
 
-/// Why writing there did not work.
+/// Turns a failed write into an error with advice.
 pub fn not_written(path: &Path, why: &io::Error) -> Fail {
     if why.kind() == io::ErrorKind::BrokenPipe {
         return Fail::Closed;
@@ -63,6 +61,7 @@ pub fn not_written(path: &Path, why: &io::Error) -> Fail {
     if let Some(stopped) = why.get_ref().and_then(|inner| inner.downcast_ref::<Stopped>()) {
         return Fail::Interrupted(format!("{stopped} before the end of the run."));
     }
+
     let advice = match why.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
             "Free some space, or choose another path"
@@ -73,7 +72,8 @@ pub fn not_written(path: &Path, why: &io::Error) -> Fail {
     about(path, format!("can't be written ({why}). {advice}."))
 }
 
-/// A text with escapes for all control characters but line breaks and tabs, since it may quote a file. JSON stays valid and equal.
+/// Escapes control characters other than line breaks and tabs, since the text may quote a file. JSON keeps
+/// its value.
 fn for_terminal(text: &str) -> String {
     let pieces = text
         .split_inclusive(['\n', '\t'])
@@ -81,7 +81,7 @@ fn for_terminal(text: &str) -> String {
     pieces.map(|(words, end)| printable(words) + end).collect()
 }
 
-/// A result for programs, as one line.
+/// Serialises a result as one line of JSON.
 pub fn json_line(result: &impl Serialize) -> String {
     serde_json::to_string(result).map_or_else(|why| why.to_string(), |line| line + "\n")
 }
@@ -101,7 +101,7 @@ pub fn report(text: &str) -> Result<(), Fail> {
     }
 }
 
-/// Says on standard error what went wrong. Nothing can be done if nobody hears it.
+/// Prints an error or a warning on standard error, ignoring a failed write.
 pub fn complain(sentence: &str) {
     let _ = writeln!(io::stderr(), "wavetank: {}", for_terminal(sentence));
 }
@@ -124,13 +124,12 @@ pub struct Saving {
 }
 
 impl Saving {
-    /// Prints what a command has come to, and writes the run, if there is one, where it is wanted.
+    /// Prints the report, and writes the recording to `out` if there are both.
     pub fn deliver(self, words: &str, recording: Option<&Recording>, out: Option<&Path>) -> Result<(), Fail> {
         say_beside(words, out)?;
         out.zip(recording).map_or(Ok(()), |(path, recording)| self.save(recording, path))
     }
 
-    /// Writes a run there.
     pub fn save(self, recording: &Recording, path: &Path) -> Result<(), Fail> {
         let text = match self.digests {
             true => Document::with_digests(recording).map_err(|why| about(path, why))?.to_json(),
@@ -152,7 +151,7 @@ pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), Fail> {
     written.map_err(|why| sink.trouble(&why)).and_then(|()| sink.finish())
 }
 
-/// On how many threads to work: as many as were asked for, or as there are cores.
+/// Returns the value of `--threads`, or else the number of cores.
 pub fn threads(asked: Option<u16>) -> usize {
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
     asked.map_or_else(cores, usize::from)
@@ -163,20 +162,19 @@ pub fn is_standard(path: &Path) -> bool {
     path == Path::new("-")
 }
 
-/// Where a command writes to: a file, or standard output.
+/// A buffered writer to a file or to standard output.
 ///
-/// **A file is there whole or not at all**: it is written beside the one that is there, on the same disk, and renamed
-/// over it at the end. Whatever fails before that, the old one stays.
+/// **A file is written completely or not at all**: the data goes to a temporary file in the same folder,
+/// which replaces the old file at the end.
 pub struct Sink {
     path: PathBuf,
     out: BufWriter<Out>,
 }
 
-/// What a sink writes to.
 enum Out {
-    /// Standard output, a device, or a pipe: what is written there can't be taken back.
+    /// Standard output, a device or a pipe, which can't be replaced atomically.
     Direct(Box<dyn Write>),
-    /// A file that is to have this path.
+    /// A temporary file, and the path to rename it to.
     Beside(NamedTempFile, PathBuf),
 }
 
@@ -208,18 +206,18 @@ impl Sink {
     }
 
     fn open(path: &Path) -> Result<Sink, Fail> {
-        // From now on there is something to clear away.
+        // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
         interrupt::heeded();
         let out = Out::open(path).map_err(|why| not_written(path, &why))?;
         Ok(Sink { path: path.into(), out: BufWriter::new(out) })
     }
 
-    /// Why writing there did not work.
+    /// Turns a failed write into an error that names this file.
     pub fn trouble(&self, why: &io::Error) -> Fail {
         not_written(&self.path, why)
     }
 
-    /// Everything was written.
+    /// Flushes the data, and replaces the old file.
     pub fn finish(self) -> Result<(), Fail> {
         let Sink { path, out } = self;
         let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(Out::finish);
@@ -229,7 +227,7 @@ impl Sink {
 
 impl Out {
     fn open(path: &Path) -> io::Result<Out> {
-        // A link stays one: what it leads to is written.
+        // Replace the target of a symbolic link, not the link.
         let target = led_to(path)?;
         let old = match File::options().append(true).open(&target) {
             Ok(old) => Some(old),
@@ -242,12 +240,13 @@ impl Out {
         {
             return Ok(Out::Direct(Box::new(old)));
         }
+
         let folder = target.parent().filter(|folder| !folder.as_os_str().is_empty());
         let mut beside = tempfile::Builder::new();
         beside.prefix(".wavetank-").suffix(".tmp");
         #[cfg(unix)]
         beside.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
-        // The name of the file that can't be made tells nobody anything.
+        // Leave the temporary file's random name out of the message.
         let plain = |why: io::Error| {
             io::Error::new(why.kind(), format!("no temporary file can be created next to it: {}", why.kind()))
         };
@@ -258,8 +257,7 @@ impl Out {
         Ok(Out::Beside(file, target))
     }
 
-    /// Everything was written: a file is on the disk before it takes the old one's place, so that neither a full
-    /// disk nor a loss of power leaves half of it there.
+    /// Syncs the file before renaming it, so that neither a full disk nor a power loss leaves half a file.
     fn finish(mut self) -> io::Result<()> {
         self.flush()?;
         let Out::Beside(file, target) = self else { return Ok(()) };
@@ -268,15 +266,16 @@ impl Out {
     }
 }
 
-/// Whether a path names what a process has open, as `/dev/stdout` leads to: that is not renamed over.
+/// Whether a path names an open file descriptor, as the target of `/dev/stdout` does. Such a path must not be
+/// replaced.
 fn of_a_process(path: &Path) -> bool {
     ["/dev/fd", "/proc"].into_iter().any(|open| path.starts_with(open))
 }
 
-/// The most links that lead from one to the next.
+/// The longest chain of symbolic links that is followed.
 const LINKS_MAX: usize = 40;
 
-/// Where symbolic links lead, though nothing may be there yet.
+/// Follows symbolic links to their final target, which need not exist.
 fn led_to(path: &Path) -> io::Result<PathBuf> {
     let mut here = path.to_path_buf();
     for _ in 0..LINKS_MAX {

@@ -1,8 +1,7 @@
-//! `wavetank power`: how soon storms find that a rule is missing.
+//! `wavetank power`: measures how much simulated time the fuzzer needs to detect that a rule is off.
 //!
-//! Storms that find nothing show little, unless they are known to find mistakes. Here each rule is a mistake that can
-//! be made: it is turned off, and storms go on until one of them notices. The storms are those of `wavetank fuzz`, run
-//! as a program of its own, so that another build of it can be measured beside this one.
+//! A fuzzer that finds nothing proves little unless it is known to find bugs, so each rule is turned off in
+//! turn. `wavetank fuzz` runs as a child process, so that another build can be measured too.
 
 use crate::input::length;
 use crate::interrupt;
@@ -40,7 +39,7 @@ pub struct Arguments {
     threads: Option<u16>,
 }
 
-/// The end of a hunt, as `wavetank fuzz --json` tells it.
+/// The fields that are needed from the output of `wavetank fuzz --json`.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Hunted {
@@ -62,9 +61,11 @@ pub fn power(arguments: &Arguments) -> CameOut {
             Fail::Sentence(format!("this program can't find itself ({why}). Use --program."))
         })?,
     };
+
     let needed = |rule: &Rule| broken::of(*rule).any(|row| row.falls.is_some());
     let every: Vec<Rule> = Rule::ALL.iter().copied().filter(needed).collect();
     let rules = if arguments.rule.is_empty() { &every } else { &arguments.rule };
+
     let mut progress = Progress::new();
     let mut rows = Vec::new();
     for (done, &rule) in rules.iter().enumerate() {
@@ -76,35 +77,39 @@ pub fn power(arguments: &Arguments) -> CameOut {
         rows.push((rule, found?));
     }
     drop(progress);
+
     if !rows.is_empty() {
         report(&table(&rows, arguments.budget))?;
     }
     Ok(if interrupt::asked() { End::Interrupted } else { End::Held })
 }
 
-/// How storms find that a rule is off.
+/// How quickly the fuzzer detects that one rule is off.
 struct Found {
-    /// The median of the simulated times until they do, in microseconds.
+    /// The median simulated time until a violation.
     median_us: u64,
-    /// What they find violated first.
+    /// The properties that were violated first.
     violated: BTreeSet<Property>,
 }
 
-/// After each find the next seed begins anew. What takes longer than the budget counts as the budget.
+/// Measures the detection time repeatedly, each time from the next unused seed. Times are capped at the
+/// budget.
 fn until_found(program: &Path, rule: Rule, arguments: &Arguments) -> Result<Found, Fail> {
     let (times, budget_us) = (usize::from(arguments.times), arguments.budget);
     let (mut waits, mut violated) = (Vec::new(), BTreeSet::new());
     let (mut seed, mut waited_us) = (0, 0);
-    // More than half at the budget: the others can't change the median.
+    // Once more than half of the times equal the budget, the median is known.
     let enough = |waits: &[u64]| {
         2 * waits.iter().filter(|&&us| us == budget_us).count() > times || waits.len() == times
     };
+
     while !enough(&waits) && !interrupt::asked() {
         let seeds = (budget_us - waited_us).div_ceil(STORM_US + ENDING_US);
         let hunted = hunt(program, rule, seed..seed + seeds, arguments)?;
         waited_us += hunted.simulated_us;
         let found = hunted.first.and_then(|first| first.seed.parse::<u64>().ok());
         seed = found.map_or(seed + seeds, |found| found + 1);
+
         let shows = |property: &Property| found.is_some() && shows_missing(rule, *property);
         let shown: Vec<Property> = hunted.violations.into_keys().filter(shows).collect();
         if !shown.is_empty() || waited_us >= budget_us {
@@ -113,17 +118,19 @@ fn until_found(program: &Path, rule: Rule, arguments: &Arguments) -> Result<Foun
             waited_us = 0;
         }
     }
+
     waits.resize(times, budget_us);
     Ok(Found { median_us: median(&mut waits), violated })
 }
 
-/// Of an even number the greater one of the two in the middle: never less than is true.
+/// Returns the upper median, so that a detection time is never understated.
 fn median(of: &mut [u64]) -> u64 {
     of.sort_unstable();
     of[of.len() / 2]
 }
 
-/// Whether this violation shows that the rule is missing. Where a rule only keeps a cluster going, nothing else does.
+/// Whether violating `property` counts as detecting `rule`. For a rule that only protects liveness, only
+/// Liveness counts.
 fn shows_missing(rule: Rule, property: Property) -> bool {
     let keeps_going = broken::of(rule).all(|row| row.falls == Some(Property::Liveness));
     !keeps_going || property == Property::Liveness
@@ -141,6 +148,7 @@ fn hunt(
     if let Some(threads) = arguments.threads {
         fuzz.arg("--threads").arg(threads.to_string());
     }
+
     let output = fuzz.stdin(Stdio::null()).output();
     let output = output.map_err(|why| about(program, format!("can't be run ({why}).")))?;
     serde_json::from_slice(&output.stdout).map_err(|_| {
@@ -149,7 +157,7 @@ fn hunt(
     })
 }
 
-/// A table for a document.
+/// Formats the detection times as a Markdown table.
 fn table(rows: &[(Rule, Found)], budget_us: u64) -> String {
     let minutes = |us: u64| {
         let bound = if us >= budget_us { "≥ " } else { "" };
@@ -160,6 +168,7 @@ fn table(rows: &[(Rule, Found)], budget_us: u64) -> String {
         let violated: Vec<String> = violated.iter().map(Property::to_string).collect();
         let _ = writeln!(text, "| `{rule}` | {} | {} |", minutes(*median_us), violated.join(", "));
     }
+
     let mut all: Vec<u64> = rows.iter().map(|(_, found)| found.median_us).collect();
     let _ = writeln!(text, "| **median** | {} | |", minutes(median(&mut all)));
     text

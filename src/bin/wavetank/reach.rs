@@ -48,6 +48,7 @@ pub fn reach(arguments: &Arguments) -> CameOut {
     }
     // A rule that is off may make up for the missing servers.
     pattern.may_be_part &= rules == Rules::ALL_ON;
+
     let known = explore::answer(&pattern);
     if !known.objections.is_empty() && rules == Rules::ALL_ON {
         answer(arguments, &known, &format!("Unreachable: {}\n", unreachable(&known.objections)), None, None)?;
@@ -56,6 +57,7 @@ pub fn reach(arguments: &Arguments) -> CameOut {
     if !known.objections.is_empty() && !arguments.json {
         complain(&unreachable(&known.objections));
     }
+
     let crashes = crashed(&known.state).count();
     let may_construct =
         !arguments.shortest && rules == Rules::ALL_ON && arguments.limits.grain() == Grain::Gesture;
@@ -69,12 +71,14 @@ pub fn reach(arguments: &Arguments) -> CameOut {
         };
         return found(arguments, &known, (Grain::Gesture, steps, None), said);
     }
+
     let within = within(arguments, &known.state).map_err(wrong)?;
     if may_construct && !arguments.json {
         complain(
             "no run could be constructed, so one is searched for. That can take minutes; Ctrl-C stops it.",
         );
     }
+
     let looked = look(&within);
     let Some(steps) = &looked.run else {
         answer(arguments, &known, &not_found(&within, &looked), None, Some(looked.ended))?;
@@ -85,7 +89,7 @@ pub fn reach(arguments: &Arguments) -> CameOut {
     found(arguments, &known, (within.grain, steps, Some(looked.ended)), said)
 }
 
-/// The search for it.
+/// Configures the search for the state. Fails if the state itself exceeds the limits.
 fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String> {
     let (term, log) = extent(states);
     if term.max(log) > HIGHEST {
@@ -93,6 +97,7 @@ fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String>
             "it has term {term} and logs of {log} entries; a search can handle at most {HIGHEST}"
         ));
     }
+
     let limits = &arguments.limits;
     let search = limits.apply(Search { rules: limits.rules(), ..search_for(states, limits.grain())? });
     let bounds = search.bounds;
@@ -106,7 +111,7 @@ fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String>
     Ok(search)
 }
 
-/// Tells the run that was found, and writes it where that was asked for.
+/// Replays the steps that were found, prints them, and writes the recording to `--out`.
 fn found(
     arguments: &Arguments,
     known: &Answer,
@@ -121,23 +126,23 @@ fn found(
     Ok(End::Held)
 }
 
-/// The result, for programs: one line.
+/// The output of `reach --json`.
 #[derive(Serialize)]
 struct Line<'a> {
     format: &'static str,
     version: u32,
     state: &'a str,
     found: bool,
-    /// The state with what was left out filled in.
+    /// The state, with omitted values filled in.
     chosen: String,
     objections: Vec<String>,
-    /// How the search ended; nothing where there was none.
+    /// Why the search stopped; `None` if no search was needed.
     ended: Option<&'static str>,
     words: &'a str,
     recording: Option<&'a Recording>,
 }
 
-/// Prints what came of it, and writes the run that was found where that was asked for.
+/// Prints the result as text or JSON, and writes the recording to `--out`.
 fn answer(
     arguments: &Arguments,
     known: &Answer,
@@ -146,11 +151,12 @@ fn answer(
     ended: Option<Ended>,
 ) -> Result<(), Fail> {
     let found = recording.is_some();
-    // What was chosen belongs to the verdict, and the steps of a run come after both.
+    // The values chosen for omitted fields go between the verdict's line and the steps.
     let (verdict, steps) =
         words.split_at(if found { words.find('\n').map_or(0, |end| end + 1) } else { words.len() });
     let choices: String = known.choices.iter().map(|choice| format!("{choice}\n")).collect();
     let words = &[verdict, &choices, steps].concat();
+
     let line = Line {
         format: "wavetank-reach",
         version: 1,
@@ -166,7 +172,7 @@ fn answer(
     arguments.saving.deliver(&words, recording, arguments.out.as_deref())
 }
 
-/// How far it was looked for, and how to look further. That it was not found says nothing beyond that.
+/// Describes how far an unsuccessful search went, and which limits to change.
 fn not_found(within: &Search, found: &Found) -> String {
     let steps = count(u64::from(found.progress.depth), "step");
     let (looked, bounds) = (explored(found), bounds(within));

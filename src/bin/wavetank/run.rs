@@ -1,4 +1,4 @@
-//! `wavetank run`: does a recording again and says what came of it.
+//! `wavetank run`: replays a recording, and reports leaders, commits and violations.
 
 use crate::input::{Source, told as in_terminal};
 use crate::interrupt;
@@ -42,6 +42,7 @@ pub fn run(arguments: &Arguments) -> CameOut {
     let file = &arguments.source.file;
     let recording = arguments.source.recording()?;
     let mut sink = arguments.trace.as_deref().map(|path| Sink::create(Some(path), file)).transpose()?;
+
     let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: Progress::new() };
     let mut listeners = (sink.as_mut().map(Trace::new), witness);
     let told = tell(&recording, &mut listeners);
@@ -54,16 +55,17 @@ pub fn run(arguments: &Arguments) -> CameOut {
     if let Some(sink) = sink {
         sink.finish()?;
     }
+
     let words =
         if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
     say_beside(&words, arguments.trace.as_deref())?;
     Ok(if told.checker.violations().is_empty() { End::Held } else { End::Not })
 }
 
-/// Sees which event violates a property, while it can still be put into words.
+/// Describes the events behind each violation during a replay, while they are still in the trace.
 struct Witness {
     end_us: u64,
-    /// For each violated property the events that make it so, in words.
+    /// For each violation, one sentence for each event that caused it.
     seen: Vec<Vec<String>>,
     progress: Progress,
 }
@@ -88,7 +90,7 @@ impl Listener for Witness {
     }
 }
 
-/// The events that make it so, oldest first; those that are still known.
+/// Describes the events that caused a violation, oldest first. Events that have left the trace are skipped.
 fn made_so_by(violation: &Violation, moment: Moment) -> Vec<String> {
     let scene = Scene { servers: moment.world.servers().len() as u8, trace: moment.trace };
     let events = violation.events.iter().filter_map(|&id| scene.event(id));
@@ -98,16 +100,16 @@ fn made_so_by(violation: &Violation, moment: Moment) -> Vec<String> {
     events.map(line).collect()
 }
 
-/// The properties that are violated in a recording, each with the events that make it so, in words.
+/// Replays a recording, and returns each violation with descriptions of the events that caused it.
 pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
     let mut witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: Progress::new() };
-    // A recording that was just made can be done again; if not, there are no sentences.
+    // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
     let told = tell(recording, &mut witness);
     let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());
     violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
 }
 
-/// A violated property, for programs.
+/// A violation in JSON output.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Broken {
@@ -127,7 +129,7 @@ pub fn violations<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<Broke
     all.into_iter().map(broken).collect()
 }
 
-/// What a run came to, for programs: one line.
+/// Formats the output of `run --json`.
 fn json(Told { world, checker, digest, .. }: &Told) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
@@ -153,7 +155,7 @@ fn json(Told { world, checker, digest, .. }: &Told) -> String {
     })
 }
 
-/// What a run came to, for people.
+/// Formats the result of a replay as text.
 fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: bool) -> String {
     let Told { world, checker, .. } = told;
     let mut text = String::new();
@@ -169,6 +171,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
         let _ = writeln!(text, "Initial state: {against}");
     }
     let _ = writeln!(text, "{} in {}.", count(world.events(), "event"), Arg::Time(world.now_us()));
+
     let leaders: Vec<String> =
         checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
     let more = leaders.len().saturating_sub(TERMS_MAX);
@@ -180,6 +183,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
         }
         _ => writeln!(text, "Leaders: {}.", all(leaders)),
     };
+
     let _ = match checker.committed().0 {
         0 => writeln!(text, "Nothing was committed."),
         1 => writeln!(text, "1 entry was committed."),
@@ -188,6 +192,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
     if digest {
         let _ = writeln!(text, "Digest {}.", told.digest);
     }
+
     if checker.violations().is_empty() {
         text.push_str(match world.is_black_box() {
             true => {
@@ -209,7 +214,7 @@ fn rules_off(rules: Rules) -> String {
     }
 }
 
-/// A violated property, the values and the events that make it so.
+/// Formats a violation, with the values and events that caused it.
 pub fn broken(violation: &Violation, events: &[String]) -> String {
     let Violation { property, at_us, values, sentence, .. } = violation;
     let mut text =

@@ -1,4 +1,4 @@
-//! `wavetank search`: is there a run in which this holds, and which is the shortest?
+//! `wavetank search`: finds the shortest run that reaches a goal.
 
 use crate::input::{recording, told};
 use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, name, size};
@@ -57,6 +57,7 @@ pub fn search_for(arguments: &Arguments) -> CameOut {
             (text, Some(run))
         }
     };
+
     let recording = run.as_ref().map(Run::recording);
     let line = Line {
         format: "wavetank-search",
@@ -77,7 +78,7 @@ pub fn search_for(arguments: &Arguments) -> CameOut {
     Ok(end(found.ended))
 }
 
-/// The result, for programs: one line.
+/// The output of `search --json`.
 #[derive(Serialize)]
 struct Line<'a> {
     format: &'static str,
@@ -90,7 +91,7 @@ struct Line<'a> {
     recording: Option<&'a Recording>,
 }
 
-/// The run to begin with, at rest.
+/// Returns the run that the search starts from: that of `--from` or `--state`, or a fresh cluster.
 fn start(arguments: &Arguments) -> Result<Run, Fail> {
     let off = arguments.limits.rules();
     match (&arguments.from, &arguments.state) {
@@ -110,7 +111,7 @@ fn start(arguments: &Arguments) -> Result<Run, Fail> {
     }
 }
 
-/// The search that was asked for.
+/// Builds the search's configuration from the arguments and the start state.
 fn within(arguments: &Arguments, start: &Run) -> Result<Search, Fail> {
     let grain = arguments.limits.grain();
     let servers = start.world().servers();
@@ -123,11 +124,13 @@ fn within(arguments: &Arguments, start: &Run) -> Result<Search, Fail> {
             HIGHEST - 2
         )));
     }
-    // What was there at the start is within the bounds.
+
+    // Raise the default bounds, so that they leave room beyond the start state.
     let usual = Bounds::of(grain);
     let later = |at_start: u64, usual: u64| if at_start > 0 { usual.max(at_start + 2) } else { usual };
     let bounds =
         Bounds { term_max: later(term, usual.term_max), log_max: later(log, usual.log_max), ..usual };
+
     let count = servers.len() as u8;
     let fits = arguments.goal.fits(count).and_then(|()| arguments.goal.fits_search());
     fits.map_err(|why| Fail::Sentence(format!("--goal: {why}.")))?;
@@ -139,8 +142,8 @@ fn within(arguments: &Arguments, start: &Run) -> Result<Search, Fail> {
     }))
 }
 
-/// Does the run again in the timed world, and says what happens in each step. Servers that are down in
-/// `states` crash at its end.
+/// Replays a search's steps in the simulator, and appends a description of each to `text`. Servers that are
+/// down in `states` crash at the end.
 pub fn tell(
     start: Run,
     states: &[Shorthand],
@@ -167,6 +170,7 @@ pub fn tell(
             "the run that was found can't be replayed ({why}). This is a bug in wavetank."
         ))
     })?;
+
     for violation in run.violations() {
         let _ = writeln!(text, "{} was violated: {}", violation.property, violation.sentence);
     }

@@ -1,7 +1,7 @@
-//! A shard of a campaign, as a file: what the runs of its seeds have come to, and how far it is.
+//! The file that holds the results and progress of one shard of a fuzzing campaign.
 //!
-//! **A file counts the seeds from its first one on, each once and without a gap.** It is written whole or not at all. So a
-//! worker that is killed loses only what it has done since, and the next one goes on where the file ends.
+//! **A file covers consecutive seeds, each exactly once**, and is replaced atomically. So a killed worker
+//! loses only the runs since its last save, and the next worker resumes where the file ends.
 
 use crate::input::text;
 use crate::output::{Fail, about, write};
@@ -19,45 +19,43 @@ use wavetank_guest::Failure;
 
 const FORMAT: &str = "wavetank-shard";
 const VERSION: u32 = 1;
-/// The version of a guest's shard, which earlier releases refuse.
+/// The format version for campaigns that test a user's server. Earlier releases refuse it.
 const GUEST_VERSION: u32 = 2;
 /// The longest file that is read, in bytes.
 const BYTES_MAX: u64 = 1 << 30;
 
-/// A shard of a campaign.
+/// One worker's range of seeds in a campaign, and its results so far.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Shard {
     format: String,
     version: u32,
-    /// What makes its runs.
     pub recipe: Recipe,
-    /// All seeds of the campaign: the first, and the one after the last. None where each shard has begun with a random
-    /// one, and goes on until its time is up.
+    /// The half-open range of the whole campaign's seeds. `None` if each shard starts at a random seed and
+    /// runs until its time is up.
     pub campaign: Option<[Seed; 2]>,
-    /// Which part of the campaign this is, and of how many.
+    /// The number of this shard, counted from 1, and the number of shards.
     pub shard: [u64; 2],
-    /// Its first seed.
+    /// The shard's first seed.
     pub from: Seed,
-    /// The one after its last; not known before the time is up, where it is that which ends it.
+    /// The seed after the shard's last. `None` while a shard that is limited only by time is running.
     pub end: Option<Seed>,
-    /// With this rule off, a property was violated: so the campaign sees violations.
+    /// The rule that was turned off to check that the campaign can find violations.
     pub canary: Option<Rule>,
-    /// How long it was worked on, in milliseconds.
+    /// The real time spent on this shard.
     pub worked_ms: u64,
-    /// What its runs have come to.
     pub sums: Sums,
-    /// Seeds further on whose runs did not come back.
+    /// Seeds not yet counted in `sums` whose runs panicked or hung. They are not run again.
     pub given_up: Vec<(Seed, Unfinished)>,
 }
 
-/// What makes runs: with the same recipe, a seed gives the same one.
+/// The settings and the build that, together with a seed, determine a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Recipe {
     pub wavetank: String,
     pub semantics: u32,
-    /// The digest of a run of seed 0, by which builds of one version are told apart.
+    /// The digest of seed 0's run, which distinguishes builds of one version.
     pub digest: String,
     pub plan: Plan,
     pub length_us: u64,
@@ -65,55 +63,55 @@ pub struct Recipe {
     pub servers: Option<u8>,
     pub off: Rules,
     pub paper: bool,
-    /// Whether the servers are somebody else's. Then `digest` is that of their answers in some storms.
+    /// Whether a user's server is tested. Then `digest` covers its answers in some fault runs.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub guest: bool,
 }
 
-/// What runs have come to.
+/// The totals of a set of runs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sums {
     pub runs: u64,
     pub simulated_us: u64,
-    /// How often what happened.
+    /// Event counters by name, such as `crashes`.
     pub counts: BTreeMap<String, u64>,
-    /// What was found, each once.
+    /// The distinct findings, sorted by cause.
     pub finds: Vec<Find>,
 }
 
-/// What some runs have in common that should not be.
+/// One kind of failure, with the smallest run that shows it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Find {
     pub what: What,
-    /// In how many runs.
+    /// The number of runs that failed in this way.
     pub runs: u64,
-    /// The smallest of them.
+    /// The seed of the smallest such run.
     pub seed: Seed,
-    /// Its recording, up to the violation; none where the run did not come back.
+    /// That run up to the violation; `None` if it did not finish, or tested a user's server.
     pub recording: Option<Recording>,
-    /// Of a guest: the verdict with its script, and the run with its answers.
+    /// For a user's server: the failed check, with the inputs that led to it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failure: Option<Failure>,
+    /// For a user's server: the failing run, with the server's answers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run: Option<Document>,
 }
 
-/// What was found. Finds of one cause are equal in it.
+/// The cause by which findings are grouped.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum What {
-    /// A violation.
     Violation(Fingerprint),
-    /// A run that did not come back.
+    /// A run that panicked or hung.
     Unfinished(Unfinished),
-    /// A check that a guest fails.
+    /// The name of a check that a user's server fails.
     Guest(String),
 }
 
 impl Shard {
-    /// A shard without a run.
+    /// Returns a shard with no runs yet.
     pub fn new(recipe: Recipe, campaign: Option<Range<u64>>, shard: (u64, u64), seeds: &Range<u64>) -> Shard {
         let end = campaign.is_some().then_some(Seed(seeds.end));
         Shard {
@@ -131,11 +129,12 @@ impl Shard {
         }
     }
 
-    /// Reads the file, if there is one.
+    /// Reads a shard's file. `None` if the file does not exist.
     pub fn read(path: &Path) -> Result<Option<Shard>, Fail> {
         if !path.exists() {
             return Ok(None);
         }
+
         let text = text(path, BYTES_MAX)?;
         let broken = |why: String| {
             about(
@@ -145,6 +144,7 @@ impl Shard {
                 ),
             )
         };
+
         let header: Value = serde_json::from_str(&text).map_err(|why| broken(why.to_string()))?;
         let known = if header["recipe"]["guest"] == true { GUEST_VERSION } else { VERSION };
         match (header["format"].as_str(), header["version"].as_u64()) {
@@ -157,6 +157,7 @@ impl Shard {
             (Some(FORMAT), _) => {}
             _ => return Err(broken(format!("its format is not {FORMAT}"))),
         }
+
         let shard: Shard = serde_json::from_str(&text).map_err(|why| broken(why.to_string()))?;
         if shard.end.is_some_and(|end| shard.next() > end.0)
             || shard.from.0.checked_add(shard.sums.runs).is_none()
@@ -166,26 +167,25 @@ impl Shard {
         Ok(Some(shard))
     }
 
-    /// Writes the file.
     pub fn save(&self, path: &Path) -> Result<(), Fail> {
         let text =
             serde_json::to_string(self).map_err(|why| about(path, format!("can't be written ({why}).")))?;
         write(path, &(text + "\n"))
     }
 
-    /// The first seed that has had no run.
+    /// Returns the first seed that has not been run.
     pub fn next(&self) -> u64 {
         self.from.0.saturating_add(self.sums.runs)
     }
 
-    /// Whether all its seeds have had their runs.
+    /// Whether all seeds of the shard have been run.
     pub fn is_done(&self) -> bool {
         self.end == Some(Seed(self.next()))
     }
 }
 
 impl Recipe {
-    /// In what another recipe differs, if it does: the first such field, with both values.
+    /// Describes the first field in which `other` differs, with both values.
     pub fn difference(&self, other: &Recipe) -> Option<String> {
         let fields = |recipe| serde_json::to_value(recipe).unwrap_or_default();
         let (own, others) = (fields(self), fields(other));
@@ -198,7 +198,7 @@ impl Recipe {
 }
 
 impl Sums {
-    /// What one run has come to.
+    /// Returns the totals of the fuzzer's report on a single run.
     pub fn of(report: Report) -> Sums {
         let find = report.first.and_then(|Hit { seed, violation, recording }| {
             let what = What::Violation(Fingerprint::of(&recording, &violation?));
@@ -219,7 +219,7 @@ impl Sums {
         }
     }
 
-    /// A run that did not come back.
+    /// Returns the totals of one run that panicked or hung.
     pub fn lost(seed: u64, why: Unfinished) -> Sums {
         let find = Find {
             what: What::Unfinished(why),
@@ -232,7 +232,7 @@ impl Sums {
         Sums { runs: 1, finds: vec![find], ..Sums::default() }
     }
 
-    /// Takes in what other runs have come to. The order makes no difference.
+    /// Adds other totals. The result does not depend on the order of additions.
     pub fn add(&mut self, other: Sums) {
         self.runs += other.runs;
         self.simulated_us += other.simulated_us;
@@ -247,7 +247,7 @@ impl Sums {
         }
     }
 
-    /// In how many runs something was found.
+    /// Returns the number of runs with a finding.
     pub fn hits(&self) -> u64 {
         self.finds.iter().map(|find| find.runs).sum()
     }
@@ -262,7 +262,7 @@ impl Find {
         self.runs = runs;
     }
 
-    /// The fewer actions, the smaller; then the earlier its end.
+    /// Returns a key that orders runs by their number of actions, then by length.
     fn size(&self) -> (usize, u64, Seed) {
         if let Some(failure) = &self.failure {
             return (failure.inputs, 0, self.seed);

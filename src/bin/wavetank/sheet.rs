@@ -1,4 +1,4 @@
-//! `wavetank sheet`: what exams ask about a state, with the answers.
+//! `wavetank sheet`: answers typical exam questions about a cluster's logs.
 
 use crate::input::text;
 use crate::output::{CameOut, End, Fail, json_line, report};
@@ -44,6 +44,7 @@ pub fn sheet(arguments: &Arguments) -> CameOut {
             .of_size(size)
             .ok_or_else(|| wrong(format!("it has more servers than --servers {size}")))?;
     }
+
     let sheet = &AnswerSheet::of(&pattern);
     let line = Line { format: "wavetank-sheet", version: 1, state: &state, sheet };
     report(&if arguments.json { json_line(&line) } else { in_words(sheet) })?;

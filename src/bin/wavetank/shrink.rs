@@ -1,4 +1,4 @@
-//! `wavetank shrink`: from a recording in which something happens to a small one in which it still does.
+//! `wavetank shrink`: reduces a recording to a small one with the same violation or goal.
 
 use crate::input::{recording, told};
 use crate::interrupt;
@@ -38,7 +38,7 @@ pub struct Arguments {
     json: bool,
 }
 
-/// A property by its name, with or without blanks and hyphens.
+/// Parses a property's name, ignoring case, spaces and hyphens.
 fn property(text: &str) -> Result<Property, String> {
     let plain =
         |name: &str| name.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_lowercase();
@@ -60,6 +60,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         (None, Some(property)) => Target::Property(property),
         (None, None) => Target::Any,
     };
+
     interrupt::heeded();
     let mut progress = Progress::new();
     let shrunk = shrink(&large, &target, arguments.replays, |small, tried| {
@@ -67,6 +68,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         !interrupt::asked()
     });
     drop(progress);
+
     let shrunk = match shrunk {
         Ok(shrunk) => shrunk,
         Err(NotShrunk::Recording(why)) => return Err(about(file, told(&why))),
@@ -80,6 +82,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
             return Ok(End::Not);
         }
     };
+
     let small = shrunk.recording;
     let end = match shrunk.complete {
         true => End::Held,
@@ -94,6 +97,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         )?;
         return Ok(end);
     }
+
     let early = match end {
         End::Interrupted => format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay")),
         End::Bound => {
@@ -102,12 +106,13 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
         _ => String::new(),
     };
     let Some(out) = &arguments.out else {
-        // Without a file for it, the recording is the result.
+        // Without `--out`, the recording goes to standard output in place of a report.
         if !early.is_empty() {
             complain(early.trim_end());
         }
         return arguments.saving.save(&small, Path::new("-")).map(|()| end);
     };
+
     let mut text = format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small));
     for (violation, events) in witness(&small) {
         text.push_str(&broken(&violation, &events));
@@ -116,7 +121,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
     Ok(end)
 }
 
-/// The result, for programs: one line.
+/// Formats the output of `shrink --json`.
 fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: End) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]

@@ -1,13 +1,13 @@
-//! States in shorthand, and what speaks against them.
+//! Explains why Raft can't reach a state that the user has typed.
 
 use crate::output::complain;
 use wavetank::sim::notation::{self, Objection, Pattern};
 use wavetank::timeline::Start;
 
-/// The most objections that are told.
+/// The maximum number of reasons that are printed.
 const OBJECTIONS_MAX: usize = 5;
 
-/// That no run leads to a state, and why, a line for each reason.
+/// Formats the reasons why a state is unreachable, one on each line.
 pub fn unreachable(objections: &[Objection]) -> String {
     let mut text = format!("{}:", notation::unreachable());
     for objection in objections.iter().take(OBJECTIONS_MAX) {
@@ -21,14 +21,14 @@ pub fn unreachable(objections: &[Objection]) -> String {
     text
 }
 
-/// What speaks against the state that a run starts in, as text; nothing where nothing is known to.
+/// Explains why a run's start state is unreachable. `None` if no reason is known.
 pub fn against_start(start: &Start) -> Option<String> {
     let text = start.shorthand()?;
     let objections = Pattern::parse(text).ok()?.objections_at_any_size();
     (!objections.is_empty()).then(|| unreachable(&objections))
 }
 
-/// Says on standard error what speaks against a start. It is looked at all the same.
+/// Warns on standard error if a start state is unreachable. The command still uses it.
 pub fn warn(whose: &str, start: &Start) {
     if let Some(against) = against_start(start) {
         complain(&format!("{whose}: {against}"));

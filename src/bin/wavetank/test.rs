@@ -110,6 +110,7 @@ pub fn test(arguments: &Arguments) -> CameOut {
     if let Some(folder) = &arguments.lab.folder {
         return lab::test(arguments, folder);
     }
+
     let launch = Launch {
         words: arguments.program.clone(),
         limit: arguments.step_limit,
@@ -123,6 +124,7 @@ pub fn test(arguments: &Arguments) -> CameOut {
     };
     let suite = Suite::new(&start, arguments.step_limit, threads(arguments.threads));
     let suite = if arguments.strict { suite.strict() } else { suite };
+
     let (Some(seeds), Some(folder)) = (&arguments.seeds, &arguments.out_dir) else {
         return stages(arguments, &suite);
     };
@@ -153,6 +155,7 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
         }
         stages.push(result);
     }
+
     let ending = if arguments.stage.is_none() {
         "\nAll seven stages pass. Each --seed gives other tests.\n"
     } else {
@@ -161,7 +164,7 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
     finish(arguments, stages, ending)
 }
 
-/// Writes the reports. The text has the `ending` if all has passed.
+/// Writes the JSON and JUnit reports. The text report ends with `ending` if all stages passed.
 fn finish(arguments: &Arguments, stages: Vec<StageResult>, ending: &str) -> CameOut {
     let passed = stages.iter().all(|stage| stage.status == Status::Passed);
     let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
@@ -226,6 +229,7 @@ impl StageResult {
                 format!("{head}: FAILED.{task}\n\n{}\n", failure.told())
             }
         };
+
         for other in self.outcome.others.iter().filter(|_| tells_all) {
             text += &format!("Also: {} ({}; {})\n", other.sentence, other.source, other.check);
         }
@@ -237,6 +241,7 @@ impl StageResult {
                 note.sentence, note.source, note.check, note.cost
             );
         }
+
         text.extend(self.repeat.iter().map(|command| format!("Repeat: {command}\n")));
         let legend = if self.lab.is_some() { ", where S1 is your server 0" } else { "" };
         text.extend(

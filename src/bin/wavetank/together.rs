@@ -1,4 +1,4 @@
-//! `wavetank together`: which rules need each other?
+//! `wavetank together`: searches for violations that occur only when several rules are off at once.
 
 use crate::interrupt::heeded;
 use crate::limits::count;
@@ -43,8 +43,10 @@ pub fn together(arguments: &Arguments) -> CameOut {
         stop: heeded(),
         ..Search::new(SERVERS, Grain::Gesture, goal)
     };
+
     let mut facts = read(&arguments.facts)?;
     let end = gather(arguments, &search, &mut facts)?;
+
     let rows = rows(&facts);
     if let Some(folder) = &arguments.recordings {
         for row in &rows {
@@ -68,7 +70,8 @@ fn read(path: &Path) -> Result<Vec<Fact>, Fail> {
     text.lines().enumerate().map(fact).collect()
 }
 
-/// Looks at what is missing. Every fact is kept as soon as it is known, so the work can be ended at any time.
+/// Searches the sets of rules that `facts` lacks. Each result is saved at once, so the work can be stopped at
+/// any time.
 fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> CameOut {
     let known: BTreeSet<_> = facts.iter().map(|fact| (fact.off.clone(), fact.within)).collect();
     let mut looked = 0;
@@ -81,12 +84,14 @@ fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> Came
             if looked == arguments.sets {
                 return Ok(End::Bound);
             }
+
             let Some((wanted, steps)) = worth(facts, &set) else { continue };
             looked += 1;
             for within in extents(facts, &set) {
                 if known.contains(&(set.clone(), within)) {
                     continue;
                 }
+
                 let mut progress = Progress::new();
                 let names = set.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
                 let fact = look(&set, within, (&wanted, steps), search, |at| {
@@ -105,7 +110,7 @@ fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> Came
     Ok(End::Held)
 }
 
-/// Does a row's run in the timed world, and writes the recording.
+/// Replays the run of a table row in the simulator, and writes its recording.
 fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(), Fail> {
     let name = row.name();
     let mistake = |what: &str| Fail::Sentence(format!("{name}: {what}. This is a bug in wavetank."));
@@ -115,6 +120,7 @@ fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(
     if !run.violations().iter().any(|violation| violation.property == row.property) {
         return Err(mistake("its replay violates nothing"));
     }
+
     let path = folder.join(format!("{name}.json"));
     std::fs::create_dir_all(folder).map_err(|why| about(folder, why))?;
     write(&path, &run.recording().to_json())?;

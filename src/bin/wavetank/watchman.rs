@@ -1,5 +1,5 @@
-//! Runs that do not come back: one that panics, or one that takes too long. Neither can be ended from outside, so who
-//! watches over them is told the seed, and decides what becomes of the program.
+//! Detects fuzzing runs that panic or hang. A thread can't be killed, so a callback receives the seed and
+//! decides what happens to the process.
 
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
@@ -9,36 +9,38 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
 
-/// Why a run did not come back.
+/// Why a run did not finish.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Unfinished {
-    /// It panicked, at this place of the code.
+    /// The run panicked at this `file:line`.
     Panic(String),
-    /// It took longer than a run may.
+    /// The run exceeded its limit of real time.
     TimeLimit,
 }
 
-/// Time is counted in these, and not read from a clock: a program that was stopped, or whose machine slept, has not
-/// worked meanwhile.
+/// Time is counted in ticks rather than read from a clock, so that a suspended process or a sleeping machine
+/// does not time out.
 const TICK: Duration = Duration::from_millis(50);
 
 thread_local! {
-    /// The seed of the run that this thread does.
+    /// The seed that this thread is running.
     static SEED: Cell<Option<u64>> = const { Cell::new(None) };
 }
 
-/// One who knows which runs are being done.
+/// Tracks the runs in progress.
 pub struct Watchman {
-    /// For how many ticks each seed has been at work.
+    /// The age of each run in ticks, by seed.
     runs: Mutex<BTreeMap<u64, u128>>,
 }
 
 impl Watchman {
-    /// Watches over runs from now on, each of which may take so long.
+    /// Installs a panic hook and starts a timer thread. They call `lost` for a run that panics or exceeds
+    /// `limit`.
     pub fn new(limit: Duration, lost: impl Fn(u64, Unfinished) + Send + Sync + 'static) -> Arc<Watchman> {
         let watchman = Arc::new(Watchman { runs: Mutex::default() });
         let lost = Arc::new(lost);
+
         let (told, usual) = (Arc::clone(&lost), take_hook());
         set_hook(Box::new(move |panic| {
             usual(panic);
@@ -47,6 +49,7 @@ impl Watchman {
                 told(seed, Unfinished::Panic(place.unwrap_or_default()));
             }
         }));
+
         let watching = Arc::downgrade(&watchman);
         thread::spawn(move || {
             loop {
@@ -60,7 +63,7 @@ impl Watchman {
         watchman
     }
 
-    /// Does the run of a seed.
+    /// Calls `run`, attributing any panic or timeout to `seed`.
     pub fn during<T>(&self, seed: u64, run: impl FnOnce() -> T) -> T {
         self.runs().insert(seed, 0);
         SEED.set(Some(seed));
@@ -70,7 +73,7 @@ impl Watchman {
         result
     }
 
-    /// Lets a tick go by. A run that has taken too long since is told once.
+    /// Advances all runs by one tick. Returns the seed of an overdue run, and stops tracking it.
     fn late(&self, limit: Duration) -> Option<u64> {
         let mut runs = self.runs();
         runs.values_mut().for_each(|ticks| *ticks += 1);

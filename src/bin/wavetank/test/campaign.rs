@@ -1,4 +1,4 @@
-//! `wavetank test --seeds`: the storms of a guest as a shard of a campaign.
+//! `wavetank test --seeds`: tests a user's server under random faults, as one shard of a campaign.
 
 use super::Arguments;
 use crate::campaign::{Desk, open, told};
@@ -17,7 +17,7 @@ use wavetank_guest::Outcome;
 
 const SAVE_EVERY: Duration = Duration::from_secs(10);
 
-/// Plays the storm of a seed, and shrinks its failure if asked to.
+/// Plays the fault run of a seed, and shrinks its failure if the flag is set.
 type PlayStorm<'a> = &'a (dyn Fn(u64, bool) -> Result<Outcome, String> + Sync);
 
 pub fn work(
@@ -31,6 +31,7 @@ pub fn work(
     if interrupt::asked() {
         return Err(Fail::Interrupted("stopped before the first storm.".into()));
     }
+
     let recipe = Recipe {
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
@@ -49,9 +50,11 @@ pub fn work(
         arguments.shard.unwrap_or((1, 1)),
         &part(seeds, arguments.shard),
     );
+
     let (path, shard) = open(folder, wanted)?;
     let mut desk = Desk::new(path, shard, None);
     desk.keep()?;
+
     while !desk.shard.is_done() && !interrupt::asked() {
         let left = desk.shard.next()..desk.shard.end.map_or(0, |end| end.0);
         for_seeds(
@@ -59,7 +62,7 @@ pub fn work(
             threads(arguments.threads),
             |seed| storm(seed, false),
             |seed, outcome| {
-                // `merge` runs no code, so the first failure of each check is made short here.
+                // `merge` can't run the user's server, so the first failure of each check is shrunk here.
                 let is_known = |check: &str| {
                     desk.shard.sums.finds.iter().any(|find| find.what == What::Guest(check.into()))
                 };
@@ -67,7 +70,7 @@ pub fn work(
                     Some(failure) if !is_known(&failure.verdict.check) => storm(seed, true),
                     _ => Ok(outcome),
                 });
-                // A guest that Ctrl-C has ended is not at fault.
+                // Ctrl-C kills the server under test, which must not count as its failure.
                 !interrupt::asked()
                     && match outcome {
                         Ok(outcome) => desk.take(sums(seed, outcome), SAVE_EVERY),
@@ -81,6 +84,7 @@ pub fn work(
         desk.trouble.take().map_or(Ok(()), Err)?;
         desk.keep()?;
     }
+
     report(&told(&desk.path, &desk.shard))?;
     Ok(match () {
         () if interrupt::asked() => End::Interrupted,

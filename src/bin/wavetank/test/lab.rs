@@ -29,7 +29,7 @@ pub struct LabArguments {
     field: Vec<(String, String)>,
 }
 
-/// Also takes the course's own names, such as 2B and 3B.
+/// Parses a part's letter, or the course's name for it, such as 2B or 3B.
 fn read_part(text: &str) -> Result<LabPart, String> {
     let letter = text.trim_start_matches(['2', '3']).to_uppercase();
     LabPart::ALL.into_iter().find(|part| format!("{part:?}") == letter).ok_or("use A, B, C or D".into())
@@ -52,14 +52,17 @@ pub fn test(arguments: &Arguments, folder: &Path) -> CameOut {
         return Err(Fail::Interrupted("stopped before the first storm.".into()));
     }
     let built = built?;
+
     let launch = Launch { words: vec![built.program()], limit: arguments.step_limit, stop };
     let start = || Ok(Box::new(launch.start()?) as Box<dyn Program>);
     let fields = arguments.lab.field.iter().cloned().collect();
     let suite = LabSuite::new(&start, fields, threads(arguments.threads)).map_err(Fail::Sentence)?;
+
     let last = arguments.lab.part.unwrap_or(if suite.has_snapshots() { LabPart::D } else { LabPart::C });
     if last == LabPart::D && !suite.has_snapshots() {
         return Err(Fail::Sentence(format!("part D can't be tested: {NO_SNAPSHOTS}")));
     }
+
     let (Some(seeds), Some(shards)) = (&arguments.seeds, &arguments.out_dir) else {
         return test_parts(arguments, folder, &suite, last);
     };
@@ -76,6 +79,7 @@ fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabP
     let storms = arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm + 1);
     let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
     let (mut results, mut told): (Vec<StageResult>, _) = (Vec::new(), None);
+
     for part in LabPart::ALL.into_iter().filter(is_wanted) {
         let is_first_failure = results.iter().all(|done| done.status == Status::Passed);
         let mut result = StageResult::new(part as u8, format!("Part {part:?}"));
@@ -89,6 +93,7 @@ fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabP
             if interrupt::asked() {
                 return Err(Fail::Interrupted(format!("stopped in part {part:?}.")));
             }
+
             let LabOutcome { outcome, storm, judged, obstacle, .. } = tested.map_err(Fail::Sentence)?;
             let repeat = write_repeat(arguments, folder, part, storm.unwrap_or_default());
             result.conclude(outcome, repeat, arguments, is_first_failure);
@@ -101,6 +106,7 @@ fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabP
         }
         results.push(result);
     }
+
     let ending = match arguments.lab.part {
         None if last < LabPart::D => format!("\nPart D was not tested: {NO_SNAPSHOTS}\n"),
         None => "\nAll four parts pass. Each --seed gives other storms. Data races are not detected: use `go test -race`.\n".into(),
@@ -109,7 +115,7 @@ fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabP
     finish(arguments, results, &ending)
 }
 
-/// How far the judge of steps followed a part.
+/// In how many fault runs every step could be checked against Figure 2, and why not in the others.
 #[derive(serde::Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct JudgedStorms {
@@ -117,7 +123,7 @@ pub struct JudgedStorms {
     obstacle: Option<String>,
 }
 
-/// Says why a part had less than the whole test, unless that was `told` of the part before.
+/// Explains why a part was tested only as a black box, unless `told` already holds the same reason.
 fn explain_obstacle(result: &StageResult, part: LabPart, told: &mut Option<String>) -> String {
     let Some(JudgedStorms { judged_storms, obstacle: Some(why) }) = &result.lab else { return String::new() };
     if part == LabPart::D || told.replace(why.clone()).as_ref() == Some(why) {

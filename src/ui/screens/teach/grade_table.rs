@@ -9,17 +9,18 @@ use crate::ui::work::news::GradeSheet;
 use js_sys::Uint8Array;
 use yew::prelude::*;
 
-/// A browser that refuses a download says so itself.
+/// Offers bytes as a download. Errors are ignored, because the browser reports a refused download itself.
 fn save(bytes: &[u8], name: &str) {
     let _ = files::offer_as(&Uint8Array::from(bytes), "application/octet-stream", name);
 }
 
-/// All but the summary.
+/// Draws the save buttons, the remarks and the table. The caller draws the summary.
 pub fn results(sheet: &GradeSheet) -> Html {
     let rows = sheet.rows.clone();
     let mut buttons = vec![button("grades-save", say!("grade-save"), "primary", move || {
         save(&workbook(&rows), "grades.xlsx")
     })];
+
     let mut remarks = Vec::new();
     let marks: Vec<Mark> = sheet.rows[1..].iter().map(|row| (row[0].as_str(), row[2].parse().ok())).collect();
     for platform in Platform::ALL {
@@ -34,6 +35,7 @@ pub fn results(sheet: &GradeSheet) -> Html {
             remarks.extend(left_out.into_iter().map(String::from));
         }
     }
+
     remarks.extend(sheet.remarks.iter().skip(1).cloned());
     html! {
         <>

@@ -27,7 +27,8 @@ use yew::prelude::*;
 /// Stands among the lessons for the servers that students have written. No file can have this name.
 const SERVERS: &str = "/servers";
 
-/// Opens the screen with a lesson, the students' files, or both. A lesson is known by its text, and one in a folder is a student's.
+/// Opens the grading dialog with a lesson, students' files, or both. A lesson is recognised by its content,
+/// but a file inside a folder always counts as a student's.
 pub async fn open_class(page: &Page, all: Vec<File>) {
     let store = page.store::<GradingStore<File>>();
     let mut files = Vec::new();
@@ -43,18 +44,20 @@ pub async fn open_class(page: &Page, all: Vec<File>) {
             files.push(file);
         }
     }
+
     sort_by_key(&mut files, File::name);
     store.update(|store| store.set_files(files));
     page.show(Screen::Teach);
 }
 
-/// The dialog. It forgets the class when it closes.
+/// The grading dialog. Closing it discards the students' files.
 #[component]
 pub fn GradesDialog() -> Html {
     let page = use_page();
     let store = use_store(page.store::<GradingStore<File>>());
     let cleared = Rc::clone(&store);
     use_effect_with((), |()| move || cleared.update(GradingStore::clear));
+
     let given = store.read();
     let rows = course::use_rows(&page);
     let chosen = given.lesson.as_deref();
@@ -67,11 +70,13 @@ pub fn GradesDialog() -> Html {
     if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {
         options.insert(0, (String::new(), chosen.map_or_else(|| say!("grade-choose").into(), String::from)));
     }
+
     let option = |(name, title): (String, String)| {
         html! { <option key={name.clone()} selected={name.is_empty() || Some(name.as_str()) == chosen} value={name.clone()}>{ title }</option> }
     };
     let chooser = page.clone();
     let onchange = move |event: Event| spawn_local(choose_lesson(chooser.clone(), value_of(&event)));
+
     let files = given.files.clone();
     let result = match &given.job {
         Some(Err(why)) => around("p", "trouble", why.clone().into()),
@@ -82,6 +87,7 @@ pub fn GradesDialog() -> Html {
             &say!("grade-missing", lesson = given.job.is_none(), files = files.len()).to_string(),
         ),
     };
+
     let on_close = Callback::from(move |()| page.show(Screen::Course));
     html! {
         <Dialog title={say!("grade-title").to_string()} {on_close}>
@@ -138,6 +144,7 @@ fn draw_addresses(page: &Page, job: &Job, sheet: &GradeSheet) -> Html {
     if chosen.is_none() && sheet.addresses.len() < 2 && sheet.addresses.iter().all(is_plain) {
         return Html::default();
     }
+
     let option = |address: &String| {
         html! { <option key={address.clone()} selected={chosen.as_ref() == Some(address)} value={address.clone()}>{ address.clone() }</option> }
     };

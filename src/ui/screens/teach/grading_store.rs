@@ -1,14 +1,14 @@
-//! What a teacher has given for grading.
+//! The state of the grading dialog.
 
 use crate::ui::pieces::page::ScreenStore;
 use crate::ui::store::storage::KeyStorage;
 use crate::ui::work::jobs::Job;
 
-/// `F` is a handle on a file.
+/// The assignment and the files that the teacher has chosen. `F` is a file handle, which tests replace.
 pub struct GradingStore<F> {
     /// The name of the chosen lesson.
     pub lesson: Option<String>,
-    /// How to grade, once the lesson has loaded, or why it did not.
+    /// The grading job, or the error from loading the lesson. `None` until the lesson has loaded.
     pub job: Option<Result<Job, String>>,
     pub files: Vec<F>,
 }
@@ -20,13 +20,13 @@ impl<F: 'static> ScreenStore for GradingStore<F> {
 }
 
 impl<F> GradingStore<F> {
-    /// Without a job, it waits for the lesson's text.
+    /// Chooses what to grade. `job` is `None` while the lesson's text is loading.
     pub fn choose(&mut self, lesson: &str, job: Option<Job>) {
         self.lesson = Some(lesson.into());
         self.job = job.map(Ok);
     }
 
-    /// Takes a download, unless the teacher has moved on.
+    /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.
     pub fn receive(&mut self, lesson: String, text: Result<String, String>) {
         if self.lesson.as_ref() == Some(&lesson) {
             self.job = Some(text.map(|text| Job::Grade(lesson, text, None)));
@@ -40,7 +40,7 @@ impl<F> GradingStore<F> {
         }
     }
 
-    /// Replaces the class, unless only a lesson was given.
+    /// Replaces the students' files. An empty list keeps them, as when only a lesson was dropped.
     pub fn set_files(&mut self, files: Vec<F>) {
         if !files.is_empty() {
             self.files = files;

@@ -1,4 +1,4 @@
-//! The list of lessons that do not come with the page, and how to get more.
+//! The course map's section for a teacher's custom lessons.
 
 use crate::i18n::say;
 use crate::learn::lesson::without_solutions;
@@ -16,7 +16,7 @@ use crate::ui::screens::learn::{course, store};
 use crate::ui::setup::screen::{SHARED, Screen};
 use yew::prelude::*;
 
-/// The lessons that are kept here, and how to get more.
+/// Lists the custom lessons stored in this browser, with buttons to open, record, share and grade lessons.
 #[component]
 pub fn OwnLessons() -> Html {
     let page = use_page();
@@ -27,6 +27,7 @@ pub fn OwnLessons() -> Html {
     let onchange = clone!([page], move |event: Event| {
         files::take_chosen(&event).into_iter().for_each(|file| take_file(&page, file));
     });
+
     let row = |one: &OwnLesson| {
         let done = course::versions(progress.read().record(), &one.name).any(|version| version.done);
         let open = clone!([page, name = one.name.clone()], move |_: MouseEvent| page.open_lesson(&name, 0));
@@ -46,6 +47,7 @@ pub fn OwnLessons() -> Html {
             </li>
         }
     };
+
     let undo = removed.as_ref().map(|lesson| {
         let restore = clone!([removed, lesson], move |page: &Page| {
             page.store::<LessonLibrary>().update(|library| library.insert(lesson.clone()));
@@ -54,6 +56,7 @@ pub fn OwnLessons() -> Html {
         let button = page_button(&page, "own-undo", say!("own-undo"), "small", restore);
         html! { <p role="status">{ say!("own-removed", title = lesson.title.as_str()) }{ " " }{ button }</p> }
     });
+
     html! {
         <section class="chapter own-lessons">
             <h3>{ say!("own-title").into_html() }</h3>
@@ -80,7 +83,7 @@ struct ShareProps {
     text: String,
 }
 
-/// A lesson as a link, if it fits into one, and as a file.
+/// Offers a lesson as a download, and as a link if it is short enough.
 #[component]
 fn Share(props: &ShareProps) -> Html {
     let page = use_page();
@@ -91,6 +94,7 @@ fn Share(props: &ShareProps) -> Html {
             false => Ok(text.clone()),
         });
     let onchange = move |_: Event| is_for_students.set(!*is_for_students);
+
     let make_link = clone!([text], async move {
         match async { pack::lesson(text.as_deref()?).await }.await {
             Ok(link) => Made::Link(address::with_query(&format!("?lesson={SHARED}#{link}")).into()),
@@ -98,6 +102,7 @@ fn Share(props: &ShareProps) -> Html {
         }
     });
     let made = use_async(text.clone(), make_link);
+
     let title = props.title.clone();
     let save = clone!([text], move |_| text.iter().for_each(|text| library::download(&page, &title, text)));
     html! {

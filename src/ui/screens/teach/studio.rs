@@ -1,4 +1,5 @@
-//! Recording a lesson by playing it: a list of what is to do, which knows where the author stands (`crate::learn::author`).
+//! The lesson recorder: a checklist that guides an author through making a lesson by playing it. The logic is
+//! in `crate::learn::author`.
 
 use crate::i18n::say;
 use crate::learn::author::{Aim, Draft, Part};
@@ -21,18 +22,19 @@ use crate::ui::work::news::News;
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;
 
-/// The number of proposed goals that are chosen at first.
+/// How many of the proposed goals are selected by default.
 const CHOSEN: usize = 1;
 
-/// What the panel shows.
+/// The recorder's state, which is kept in the browser's storage.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct StudioState {
     draft: Draft,
-    /// What has come true on the way to the goal, and on the wrong way.
+    /// Proposed goals: conditions that became true during the recorded solution.
     offered: Vec<Aim>,
+    /// Conditions that became true during the recorded wrong attempt.
     offered_wrong: Vec<Aim>,
-    /// The lesson as it was tried last. The next try takes its place.
+    /// The name of the last previewed lesson, which the next preview replaces.
     tried: Option<String>,
 }
 
@@ -64,7 +66,7 @@ fn read(page: &Page) -> StudioState {
     page.store::<DraftStore>().read().get().clone()
 }
 
-/// Changes what the author has, beginning with what other tabs have made of it, and keeps it.
+/// Reloads the draft, which another tab may have edited, applies `change`, and saves it.
 fn change(page: &Page, change: impl FnOnce(&mut StudioState)) {
     let store = page.store::<DraftStore>();
     store.update(Persisted::refresh);
@@ -78,13 +80,14 @@ fn change(page: &Page, change: impl FnOnce(&mut StudioState)) {
     }
 }
 
-/// Stores a field when it has changed. On input, each letter would be stored.
+/// Returns an `onchange` handler that saves a field to the draft. `oninput` would save on every keystroke.
 fn bind_draft(page: &Page, put: impl Fn(&mut Draft, String) + 'static) -> Callback<Event> {
     let page = page.clone();
     Callback::from(move |event: Event| change(&page, |state| put(&mut state.draft, value_of(&event))))
 }
 
-/// Here the learner's turn begins. What was played from another moment no longer fits.
+/// Marks the current moment as the learner's starting point, and discards attempts recorded from the previous
+/// one.
 fn begin_turn(page: &Page) {
     let turn = page.tank().recording();
     change(page, |state| {
@@ -100,7 +103,7 @@ fn begin_turn(page: &Page) {
     });
 }
 
-/// Brings the run back to where the learner's turn begins.
+/// Resets the run to the learner's starting point.
 fn go_back(page: &Page) {
     let state = read(page);
     if let Some(Err(why)) = state.draft.turn.as_ref().map(|turn| page.tank().load(turn)) {
@@ -108,13 +111,15 @@ fn go_back(page: &Page) {
     }
 }
 
-/// What was played since the turn began, with what has come true; or a sentence says why that is nothing.
+/// Returns the current recording and the goals that it could stand for. Warns and returns `None` if it does
+/// not continue from the starting point, or achieves nothing.
 fn way(page: &Page, is_wrong: bool) -> Option<(Recording, Vec<Aim>)> {
     let (way, draft) = (page.tank().recording(), &read(page).draft);
     if !draft.goes_on(&way) {
         page.warn(say!("studio-elsewhere"));
         return None;
     }
+
     let found = draft.proposals(&way, is_wrong).map_err(|why| page.warn(why.to_string())).ok()?;
     if found.is_empty() {
         page.warn(say!("studio-nothing", wrong = is_wrong));
@@ -144,7 +149,7 @@ fn end_wrong_way(page: &Page) {
     }
 }
 
-/// The lesson's file, if everything that was played still runs.
+/// Returns the lesson as Markdown. Warns and returns `None` if a recorded run no longer replays.
 fn written(page: &Page) -> Option<String> {
     read(page).draft.written().map_err(|why| page.warn(why.to_string())).ok()
 }
@@ -173,7 +178,7 @@ fn save(page: &Page) {
     }
 }
 
-/// Looks for a way to the goals with fewer gestures.
+/// Starts a search for a solution with fewer moves.
 fn search(page: &Page) {
     let draft = &read(page).draft;
     let Some(turn) = &draft.turn else { return };
@@ -193,7 +198,7 @@ fn take_shorter(page: &Page) {
     }
 }
 
-/// Begins anew. The runs that were played stay in the list of runs.
+/// Discards the draft. Its runs stay in the run list.
 fn discard(page: &Page) {
     change(page, |state| *state = StudioState::default());
 }
@@ -202,7 +207,7 @@ fn choose_class(is_primary: bool) -> &'static str {
     if is_primary { "small primary" } else { "small" }
 }
 
-/// A text to fill in.
+/// Draws a text input bound to a field of the draft.
 fn field(page: &Page, name: &'static str, value: &str, long: bool, put: fn(&mut Draft, String)) -> Html {
     let onchange = bind_draft(page, put);
     let label = say!("studio-field", name).to_string();
@@ -214,7 +219,7 @@ fn field(page: &Page, name: &'static str, value: &str, long: bool, put: fn(&mut 
     }
 }
 
-/// The panel.
+/// The panel in which an author records a lesson.
 #[component]
 pub fn Studio() -> Html {
     let page = use_page();
@@ -223,6 +228,7 @@ pub fn Studio() -> Html {
     let searched = (*use_view(work::task)).clone().filter(|task| is_own(&task.job, &now));
     let next = now.draft.next();
     let close = |page: &Page| page.dispatch(Change::Record(false));
+
     let part = |part: Part| {
         let done = now.draft.has(part);
         let state = match (done, next == Some(part)) {
@@ -230,7 +236,7 @@ pub fn Studio() -> Html {
             (_, true) => "now",
             _ => "later",
         };
-        // What comes later would only be in the way, and what can be left out comes last.
+        // Later parts stay collapsed. Optional parts open once all required ones are done.
         let is_open = done || next == Some(part) || next.is_none();
         let name = name_of(part);
         html! {
@@ -241,6 +247,7 @@ pub fn Studio() -> Html {
             </li>
         }
     };
+
     html! {
         <section class="panel lesson studio" aria-label={say!("own-record").to_string()}>
             <header>
@@ -262,7 +269,7 @@ pub fn Studio() -> Html {
     }
 }
 
-/// Whether a search is for a shorter way to the author's goals.
+/// Whether a job is this draft's search for a shorter solution.
 fn is_own(job: &Job, state: &StudioState) -> bool {
     matches!(job, Job::Search(wanted) if wanted.from == state.draft.turn && wanted.goal == state.draft.quest())
 }
@@ -312,7 +319,7 @@ fn body(page: &Page, now: &StudioState, part: Part) -> Html {
     }
 }
 
-/// What has come true: each can be a goal, in the author's words.
+/// Draws the proposed goals, each with a checkbox and, once selected, an editable description.
 fn goals(page: &Page, now: &StudioState) -> Html {
     let row = |offered: &Aim| {
         let chosen = now.draft.goals.iter().find(|aim| aim.goal == offered.goal);
@@ -327,6 +334,7 @@ fn goals(page: &Page, now: &StudioState) -> Html {
                 aim.text = text;
             }
         });
+
         html! {
             <li key={offered.goal.clone()}>
                 <label class="check" title={offered.goal.clone()}>
@@ -342,7 +350,7 @@ fn goals(page: &Page, now: &StudioState) -> Html {
     html! { <ul class="plain offered">{ for now.offered.iter().map(row) }</ul> }
 }
 
-/// What tells the wrong way, and the reply to it.
+/// Draws the choice of a condition that identifies the wrong attempt, and the feedback for it.
 fn reply(page: &Page, now: &StudioState) -> Html {
     let onchange = bind_draft(page, |draft, goal| draft.reply.goal = goal);
     html! {
@@ -357,12 +365,13 @@ fn reply(page: &Page, now: &StudioState) -> Html {
     }
 }
 
-/// Whether the author's solution sets a par, and the search for a shorter one.
+/// Draws the checkbox that makes the lesson a fewest-moves challenge, and the search for a shorter solution.
 fn challenge(page: &Page, draft: &Draft, searched: Option<&work::Task>) -> Html {
     let gestures = draft.gestures().unwrap_or_default();
     if gestures == 0 {
         return Html::default();
     }
+
     let onchange = bind_draft(page, |draft, checked| draft.challenge = checked == "yes");
     let found = match searched.map(|task| (task, task.result.as_deref())) {
         None => page_button(page, "studio-search", say!("studio-search"), "small", search),
@@ -378,6 +387,7 @@ fn challenge(page: &Page, draft: &Draft, searched: Option<&work::Task>) -> Html 
         Some((_, Some(News::Failed(why)))) => html! { <span role="alert">{ why }</span> },
         Some(_) => Html::default(),
     };
+
     html! {
         <p class="challenge">
             <label class="check"><input type="checkbox" name="challenge" checked={draft.challenge} {onchange} />{ say!("studio-challenge", gestures) }</label>{ " " }{ found }

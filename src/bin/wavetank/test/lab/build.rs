@@ -1,4 +1,4 @@
-//! Builds a solution with the Go kit, in a folder of its own.
+//! Compiles a solution of the Go lab with Wavetank's test harness, in a temporary folder.
 
 use crate::output::Fail;
 use include_dir::{Dir, include_dir};
@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 static KIT: Dir = include_dir!("$CARGO_MANIFEST_DIR/crates/guest/kits/go");
 
-/// No download, and no setting of the student's that is meant for their own module.
+/// The environment of `go`. It forbids downloads, and overrides settings meant for the student's own module.
 const GO_SETTINGS: [(&str, &str); 6] = [
     ("GOPROXY", "off"),
     ("GOTOOLCHAIN", "local"),
@@ -20,7 +20,7 @@ const GO_SETTINGS: [(&str, &str); 6] = [
     ("CGO_ENABLED", "0"),
 ];
 
-/// Dropping it removes the folder.
+/// A compiled solution in a temporary folder, which is removed on drop.
 pub struct BuiltSolution(TempDir);
 
 impl BuiltSolution {
@@ -29,6 +29,7 @@ impl BuiltSolution {
         let folder = tempfile::Builder::new().prefix("wavetank-lab-").tempdir().map_err(no_room)?;
         let kit = folder.path().join("kit");
         std::fs::create_dir(&kit).and_then(|()| KIT.extract(&kit)).map_err(no_room)?;
+
         let solution = std::path::absolute(solution).map_err(|why| crate::output::about(solution, why))?;
         let mut go = Command::new("go");
         go.args(["run", "-trimpath", "./cmd/build"]).arg(solution).arg(folder.path());
@@ -40,6 +41,7 @@ impl BuiltSolution {
                 _ => format!("`go` can't be started ({why})."),
             })
         })?;
+
         if !output.status.success() {
             // `go run` adds a line with the builder's status.
             let text = String::from_utf8_lossy(&output.stderr);
@@ -48,7 +50,7 @@ impl BuiltSolution {
         Ok(BuiltSolution(folder))
     }
 
-    /// The program that speaks the kit's lines.
+    /// Returns the path of the compiled server.
     pub fn program(&self) -> OsString {
         self.0.path().join(format!("server{}", std::env::consts::EXE_SUFFIX)).into()
     }
