@@ -1,7 +1,7 @@
 //! Fuzzing campaigns lose no run and count none twice, even if workers are killed or files damaged.
 
-#[path = "../../src/bin/wavetank/watchman.rs"]
-mod watchman;
+#[path = "../../src/bin/wavetank/watchdog.rs"]
+mod watchdog;
 
 use super::{Said, command, ends, folder, said, wavetank};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::mpsc::channel;
 use std::time::Duration;
-use watchman::{Unfinished, Watchman};
+use watchdog::{AbortReason, Watchdog};
 use wavetank::explore::Fingerprint;
 use wavetank::raft::Rule;
 use wavetank::timeline::{Document, Run};
@@ -368,12 +368,12 @@ fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
 #[test]
 fn a_run_that_panics_is_told_with_its_seed_and_place() {
     let (tell, told) = channel();
-    let watchman = Watchman::new(Duration::from_secs(100), move |seed, why| tell.send((seed, why)).unwrap());
+    let watchdog = Watchdog::new(Duration::from_secs(100), move |seed, why| tell.send((seed, why)).unwrap());
     let other = std::panic::catch_unwind(|| panic!("in no run"));
     assert!(other.is_err() && told.try_recv().is_err());
-    let run = std::thread::spawn(move || watchman.during(17, || panic!("in a run")));
+    let run = std::thread::spawn(move || watchdog.during(17, || panic!("in a run")));
     assert!(run.join().is_err());
     let (seed, why) = told.recv().unwrap();
-    let Unfinished::Panic(place) = why else { panic!("{why:?}") };
+    let AbortReason::Panic(place) = why else { panic!("{why:?}") };
     assert!(seed == 17 && place.contains("campaign.rs:"), "{place}");
 }

@@ -1,7 +1,7 @@
 //! The English lessons, compiled into the program so that it needs no checkout.
 
 use crate::input::text;
-use crate::output::{Fail, about};
+use crate::output::{CliError, file_error};
 use include_dir::{Dir, include_dir};
 use serde::Deserialize;
 use std::path::Path;
@@ -31,14 +31,17 @@ pub fn topic(name: &str) -> Option<&'static str> {
 }
 
 /// The text of a lesson's file, or else of the built-in lesson with that name.
-pub fn lesson_text(path: &Path) -> Result<String, Fail> {
+pub fn lesson_text(path: &Path) -> Result<String, CliError> {
     let is_name = path.components().count() == 1 && path.extension().is_none() && path != Path::new("-");
     if path.is_file() || !is_name {
         return text(path, TEXT_MAX as u64);
     }
     let builtin = LESSONS.get_file(path.with_extension("md")).and_then(|file| file.contents_utf8());
     let unknown = || {
-        about(path, "there is no such file, and no such built-in lesson. `wavetank lesson list` names them.")
+        file_error(
+            path,
+            "there is no such file, and no such built-in lesson. `wavetank lesson list` names them.",
+        )
     };
     builtin.map(String::from).ok_or_else(unknown)
 }

@@ -1,12 +1,14 @@
 //! `wavetank fuzz --out-dir`: runs one shard of a fuzzing campaign, and keeps its results in a file. The
 //! process can be killed at any moment; any machine that sees the folder can resume it.
 
-use crate::fuzz::Arguments;
+use crate::fuzz::FuzzArgs;
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, complain, not_written, report, threads};
+use crate::output::{
+    CliError, CliOutcome, CliResult, ProgressLine, complain, file_error, report, threads, write_error,
+};
 use crate::shard::{Recipe, Shard, Sums};
-use crate::watchman::{Unfinished, Watchman};
+use crate::watchdog::{AbortReason, Watchdog};
 use std::env;
 use std::ffi::OsString;
 use std::fs;
@@ -27,45 +29,45 @@ const PROBE_US: u64 = 10_000_000;
 const CANARY_RUNS: u64 = 1000;
 
 /// Runs a shard, or resumes it from its file.
-pub fn work(arguments: &Arguments, folder: &Path, seeds: Range<u64>) -> CameOut {
+pub fn work(arguments: &FuzzArgs, folder: &Path, seeds: Range<u64>) -> CliResult {
     let wanted =
         Shard::new(recipe(arguments)?, arguments.seeds.clone(), arguments.shard.unwrap_or((1, 1)), &seeds);
-    let (path, mut shard) = open(folder, wanted)?;
+    let (path, mut shard) = open_shard(folder, wanted)?;
     if shard.canary.is_none() && !shard.is_done() {
         shard.canary = canary(arguments, shard.next())?;
     }
 
-    let desk = Desk::new(path, shard, arguments.budget);
-    let desk = Arc::new(Mutex::new(desk));
+    let writer = ShardWriter::new(path, shard, arguments.budget);
+    let writer = Arc::new(Mutex::new(writer));
     // Save at once, so that a random first seed survives an early kill.
-    lock(&desk).keep()?;
+    lock(&writer).keep()?;
 
-    let watchman = Watchman::new(arguments.run_limit, give_up(&desk, arguments));
-    let hunted = arguments.hunt(0..0);
-    while !lock(&desk).shard.is_done() && go_on(arguments) {
-        go_through(arguments, &hunted, &desk, &watchman);
-        let desk = &mut *lock(&desk);
-        desk.trouble.take().map_or(Ok(()), Err)?;
+    let watchdog = Watchdog::new(arguments.run_limit, give_up(&writer, arguments));
+    let config = arguments.hunt(0..0);
+    while !lock(&writer).shard.is_done() && go_on(arguments) {
+        go_through(arguments, &config, &writer, &watchdog);
+        let writer = &mut *lock(&writer);
+        writer.trouble.take().map_or(Ok(()), Err)?;
         // Without `--seeds`, the shard ends at the seed where the time ran out.
         if arguments.seeds.is_none() && arguments.is_over() {
-            desk.shard.end = Some(Seed(desk.shard.next()));
+            writer.shard.end = Some(Seed(writer.shard.next()));
         }
-        desk.keep()?;
+        writer.keep()?;
     }
 
-    let desk = &*lock(&desk);
-    report(&told(&desk.path, &desk.shard))?;
+    let writer = &*lock(&writer);
+    report(&describe_shard(&writer.path, &writer.shard))?;
     Ok(match () {
-        () if interrupt::asked() => End::Interrupted,
-        () if desk.shard.sums.hits() > 0 && !arguments.finds_ok => End::Not,
-        () if !desk.shard.is_done() => End::Bound,
-        () => End::Held,
+        () if interrupt::asked() => CliOutcome::Interrupted,
+        () if writer.shard.sums.hits() > 0 && !arguments.finds_ok => CliOutcome::Negative,
+        () if !writer.shard.is_done() => CliOutcome::LimitReached,
+        () => CliOutcome::Success,
     })
 }
 
 /// Returns the path of the shard's file, and the shard saved there, or `wanted` if there is no file yet.
-pub fn open(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), Fail> {
-    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+pub fn open_shard(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), CliError> {
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
     let [which, of] = wanted.shard;
     let path = folder.join(format!("shard-{which}-of-{of}.json"));
     let shard = match Shard::read(&path)? {
@@ -75,12 +77,12 @@ pub fn open(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), Fail> {
     Ok((path, shard))
 }
 
-fn go_on(arguments: &Arguments) -> bool {
+fn go_on(arguments: &FuzzArgs) -> bool {
     !arguments.is_over() && !interrupt::asked()
 }
 
 /// Returns the saved shard if it has the same settings and seeds as `wanted`.
-fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, Fail> {
+fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, CliError> {
     let other = there.recipe.difference(&wanted.recipe).or_else(|| {
         let seeds =
             |shard: &Shard| shard.campaign.map_or("random".into(), |[from, to]| format!("{from}..{to}"));
@@ -89,36 +91,36 @@ fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, Fail> {
     });
     match other {
         Some(other) => {
-            Err(about(path, format!("belongs to another campaign: {other}. Choose another folder.")))
+            Err(file_error(path, format!("belongs to another campaign: {other}. Choose another folder.")))
         }
         None => Ok(there),
     }
 }
 
 /// Collects everything besides the seed that determines a run.
-fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
-    let hunted = arguments.hunt(0..1);
-    let probe = Hunt { until_us: hunted.until_us.min(PROBE_US), ..hunted.clone() };
-    let came = hunt(&probe, 1, |options| arguments.restrict(options), |_| true);
+fn recipe(arguments: &FuzzArgs) -> Result<Recipe, CliError> {
+    let config = arguments.hunt(0..1);
+    let probe = Hunt { until_us: config.until_us.min(PROBE_US), ..config.clone() };
+    let result = hunt(&probe, 1, |options| arguments.restrict(options), |_| true);
 
     let mut digest = Digest::default();
-    if let Some(run) = came.first.or(came.held) {
+    if let Some(run) = result.first.or(result.held) {
         digest.bytes(run.recording.to_json().as_bytes());
     }
-    came.counts.iter().for_each(|(_, times)| digest.word(times));
-    if came.cancelled {
-        return Err(Fail::Interrupted("stopped by Ctrl-C before the first run.".into()));
+    result.counts.iter().for_each(|(_, times)| digest.word(times));
+    if result.cancelled {
+        return Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into()));
     }
 
     Ok(Recipe {
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
         digest: digest.to_string(),
-        plan: hunted.plan,
-        length_us: hunted.until_us,
-        ending: hunted.ending,
+        plan: config.plan,
+        length_us: config.until_us,
+        ending: config.ending,
         servers: arguments.servers,
-        off: hunted.off,
+        off: config.off,
         paper: arguments.paper,
         guest: false,
     })
@@ -126,55 +128,55 @@ fn recipe(arguments: &Arguments) -> Result<Recipe, Fail> {
 
 /// Checks that the campaign can find bugs at all: with the rule of `--canary` off, some run has to violate a
 /// property.
-pub fn canary(arguments: &Arguments, from: u64) -> Result<Option<Rule>, Fail> {
+pub fn canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, CliError> {
     let Some(rule) = arguments.canary else { return Ok(None) };
-    let hunted = arguments.hunt(from..from.saturating_add(CANARY_RUNS));
-    if !hunted.off.is_on(rule) {
-        return Err(Fail::Sentence(format!("--canary: ‘{rule}’ is off anyway. Choose another rule.")));
+    let config = arguments.hunt(from..from.saturating_add(CANARY_RUNS));
+    if !config.off.is_on(rule) {
+        return Err(CliError::Message(format!("--canary: ‘{rule}’ is off anyway. Choose another rule.")));
     }
 
-    let off = hunted.off.set(rule, false);
-    let hunted = Hunt { off, all: false, ..hunted };
-    let came = hunt(&hunted, threads(arguments.threads), |options| arguments.restrict(options), |_| true);
-    match came.hits {
-        _ if came.cancelled => Err(Fail::Interrupted("stopped by Ctrl-C before the first run.".into())),
-        0 => Err(Fail::Sentence(format!(
+    let off = config.off.set(rule, false);
+    let config = Hunt { off, all: false, ..config };
+    let result = hunt(&config, threads(arguments.threads), |options| arguments.restrict(options), |_| true);
+    match result.hits {
+        _ if result.cancelled => Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into())),
+        0 => Err(CliError::Message(format!(
             "--canary: this campaign is blind. {} with the rule ‘{rule}’ off violated no property, so it would mean \
              nothing if no other violation was found. Use longer runs (--length), another --plan, or another rule.",
-            count(came.runs, "run")
+            count(result.runs, "run")
         ))),
         _ => Ok(Some(rule)),
     }
 }
 
 /// Adds the results of runs to a shard, shows progress, and saves the file periodically.
-pub struct Desk {
+pub struct ShardWriter {
     pub path: PathBuf,
     pub shard: Shard,
     /// When the file was last written.
     kept: Instant,
     /// The error that stopped the work, if any.
-    pub trouble: Option<Fail>,
+    pub trouble: Option<CliError>,
     /// The shard's number of runs when this process started, and the time of that start.
     begun: (u64, Instant),
     until: Option<Instant>,
-    progress: Progress,
+    progress: ProgressLine,
 }
 
-fn lock(desk: &Mutex<Desk>) -> MutexGuard<'_, Desk> {
-    desk.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(writer: &Mutex<ShardWriter>) -> MutexGuard<'_, ShardWriter> {
+    writer.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Desk {
-    pub fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> Desk {
+impl ShardWriter {
+    pub fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> ShardWriter {
         let now = Instant::now();
         let begun = (shard.sums.runs, now);
-        Desk { path, shard, kept: now, trouble: None, begun, until, progress: Progress::new() }
+        ShardWriter { path, shard, kept: now, trouble: None, begun, until, progress: ProgressLine::new() }
     }
 
     /// Saves the shard and returns `true`. If another worker has saved more progress on the same shard,
     /// adopts that progress instead and returns `false`.
-    pub fn keep(&mut self) -> Result<bool, Fail> {
+    pub fn keep(&mut self) -> Result<bool, CliError> {
         self.shard.worked_ms += self.kept.elapsed().as_millis() as u64;
         self.kept = Instant::now();
         if let Some(there) = Shard::read(&self.path)? {
@@ -195,7 +197,7 @@ impl Desk {
     /// adopted.
     pub fn take(&mut self, sums: Sums, every: Duration) -> bool {
         self.shard.sums.add(sums);
-        let Desk { shard, begun: (before, since), until, progress, .. } = self;
+        let ShardWriter { shard, begun: (before, since), until, progress, .. } = self;
         progress.show(|| {
             let done = shard.sums.runs;
             let all = shard.end.map_or(u64::MAX, |end| end.0) - shard.from.0;
@@ -214,43 +216,46 @@ impl Desk {
 }
 
 /// Runs the remaining seeds, until the time is up, Ctrl-C is pressed, or the shard can't be saved.
-fn go_through(arguments: &Arguments, hunted: &Hunt, desk: &Arc<Mutex<Desk>>, watchman: &Watchman) {
+fn go_through(arguments: &FuzzArgs, config: &Hunt, writer: &Arc<Mutex<ShardWriter>>, watchdog: &Watchdog) {
     let (seeds, given_up) = {
-        let shard = &lock(desk).shard;
+        let shard = &lock(writer).shard;
         (shard.next()..shard.end.map_or(u64::MAX, |end| end.0), shard.given_up.clone())
     };
     let run = |seed: u64| {
         if let Some((_, why)) = given_up.iter().find(|(lost, _)| lost.0 == seed) {
             return Some(Sums::lost(seed, why.clone()));
         }
-        watchman.during(seed, || {
-            let one = Hunt { seeds: seed..seed + 1, ..hunted.clone() };
-            let came = hunt(&one, 1, |options| arguments.restrict(options), |_| true);
+        watchdog.during(seed, || {
+            let one = Hunt { seeds: seed..seed + 1, ..config.clone() };
+            let result = hunt(&one, 1, |options| arguments.restrict(options), |_| true);
             // A cancelled run is incomplete, so it is not counted.
-            (!came.cancelled).then(|| Sums::of(came))
+            (!result.cancelled).then(|| Sums::of(result))
         })
     };
 
     for_seeds(seeds, threads(arguments.threads), run, |_, sums| {
-        sums.is_some_and(|sums| lock(desk).take(sums, arguments.save_every)) && go_on(arguments)
+        sums.is_some_and(|sums| lock(writer).take(sums, arguments.save_every)) && go_on(arguments)
     });
 }
 
 /// Returns the handler for a run that panics or hangs. It records the seed in the shard, and restarts the
 /// program.
-fn give_up(desk: &Arc<Mutex<Desk>>, arguments: &Arguments) -> impl Fn(u64, Unfinished) + Send + Sync + use<> {
-    let desk = Arc::clone(desk);
+fn give_up(
+    writer: &Arc<Mutex<ShardWriter>>,
+    arguments: &FuzzArgs,
+) -> impl Fn(u64, AbortReason) + Send + Sync + use<> {
+    let writer = Arc::clone(writer);
     let until = arguments.budget;
     move |seed, why| {
-        let desk = &mut *lock(&desk);
+        let writer = &mut *lock(&writer);
         let what = match &why {
-            Unfinished::Panic(place) => format!("panicked at {place}"),
-            Unfinished::TimeLimit => "took longer than --run-limit".into(),
+            AbortReason::Panic(place) => format!("panicked at {place}"),
+            AbortReason::TimeLimit => "took longer than --run-limit".into(),
         };
         complain(&format!("the run of seed {seed} {what}. It counts as a find, and the others go on."));
 
-        desk.shard.given_up.push((Seed(seed), why));
-        if let Err(Fail::Sentence(why)) = desk.keep() {
+        writer.shard.given_up.push((Seed(seed), why));
+        if let Err(CliError::Message(why)) = writer.keep() {
             complain(&why);
             exit(2);
         }
@@ -316,7 +321,7 @@ pub fn lasting(time: Duration) -> String {
 }
 
 /// Summarises a shard's progress and findings as text.
-pub fn told(path: &Path, shard: &Shard) -> String {
+pub fn describe_shard(path: &Path, shard: &Shard) -> String {
     let Shard { sums, from, .. } = shard;
     let (runs, minutes) =
         (count(sums.runs, "run"), count(sums.simulated_us / 60_000_000, "simulated minute"));

@@ -4,7 +4,8 @@ use crate::input::{bytes, text};
 use crate::interrupt;
 use crate::limits::count;
 use crate::output::{
-    CameOut, End, Progress, about, is_standard, json_line, not_over, report, say_beside, write,
+    CliOutcome, CliResult, ProgressLine, file_error, is_standard, json_line, not_over, report, say_beside,
+    write,
 };
 use clap::Args;
 use serde::Serialize;
@@ -16,7 +17,7 @@ use wavetank::import::printable;
 use wavetank::layout::history::{picture, svg};
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct CheckHistoryArgs {
     /// The history: Wavetank's, Jepsen's or Porcupine's; `-` is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
@@ -42,11 +43,11 @@ const BYTES_MAX: u64 = 256 << 20;
 /// How many operations of an order are printed. The JSON has all of them.
 const TOLD: usize = 5;
 
-pub fn check_history(arguments: &Arguments) -> CameOut {
+pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     let account = {
         let text = text(&arguments.file, BYTES_MAX)?;
         read_from(&text, arguments.initial.as_deref())
-            .map_err(|why| about(&arguments.file, printable(&ended(&why))))?
+            .map_err(|why| file_error(&arguments.file, printable(&ended(&why))))?
     };
     if let Some(path) = &arguments.svg {
         not_over(path, &arguments.file)?;
@@ -54,7 +55,7 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
 
     let bounds = Bounds { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
     interrupt::heeded();
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let judgement = judge(&account.history, bounds, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
@@ -78,15 +79,15 @@ pub fn check_history(arguments: &Arguments) -> CameOut {
 
     let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
     Ok(match judgement.verdict {
-        Verdict::Yes => End::Held,
-        Verdict::No(_) => End::Not,
-        Verdict::Undecided if stopped => End::Interrupted,
-        Verdict::Undecided => End::Bound,
+        Verdict::Yes => CliOutcome::Success,
+        Verdict::No(_) => CliOutcome::Negative,
+        Verdict::Undecided if stopped => CliOutcome::Interrupted,
+        Verdict::Undecided => CliOutcome::LimitReached,
     })
 }
 
 /// Formats the verdict and the remarks as text.
-fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
+fn told(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
     let count = count(account.places.len() as u64, "operation");
     let verdict = match &judgement.verdict {
         Verdict::Yes => format!("{count}: linearizable.\n"),
@@ -99,7 +100,7 @@ fn told(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Stri
 }
 
 /// Returns notes on how the file was read, and on the initial values that a negative verdict assumes.
-fn remarks(account: &Account, judgement: &Judgement, arguments: &Arguments) -> Vec<String> {
+fn remarks(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> Vec<String> {
     let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && arguments.initial.is_none();
     let assumed =
         is_assumed.then(|| format!("{} If not, use --initial VALUE.", say!("history-assumed-empty")));
@@ -133,7 +134,7 @@ fn told_of_failure(account: &Account, failure: &Failure) -> String {
     told
 }
 
-fn told_of_bounds(judgement: &Judgement, arguments: &Arguments) -> String {
+fn told_of_bounds(judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
     let reached = |bound| {
         let keys: Vec<&str> = judgement
             .keys
@@ -193,7 +194,7 @@ struct OfKey<'a> {
     bound: Option<&'static str>,
 }
 
-fn json(account: &Account, judgement: &Judgement, arguments: &Arguments) -> String {
+fn json(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
     let in_file =
         |places: &[usize]| places.iter().filter_map(|at| account.places.get(*at).copied()).collect();
     let found = judgement.keys.iter().map(|of_key| OfKey {

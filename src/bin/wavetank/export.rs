@@ -1,8 +1,8 @@
 //! `wavetank export`: replays a run, and writes it in another program's format.
 
-use crate::input::{Source, time, told};
+use crate::input::{Source, describe_recording_error, time};
 use crate::interrupt;
-use crate::output::{CameOut, End, Fail, Progress, Sink, about, complain};
+use crate::output::{CliError, CliOutcome, CliResult, OutputWriter, ProgressLine, complain, file_error};
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
@@ -13,7 +13,7 @@ use wavetank::sim::World;
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct ExportArgs {
     #[command(flatten)]
     source: Source,
     /// Output format
@@ -34,7 +34,7 @@ fn form() -> impl TypedValueParser<Value = Form> {
     PossibleValuesParser::new(Form::ALL.map(value)).try_map(move |name| named(name).ok_or("no such format"))
 }
 
-pub fn export(arguments: &Arguments) -> CameOut {
+pub fn export(arguments: &ExportArgs) -> CliResult {
     let file = &arguments.source.file;
     let recording = arguments.source.recording()?;
     let form = match (arguments.to, arguments.from) {
@@ -42,22 +42,22 @@ pub fn export(arguments: &Arguments) -> CameOut {
         (Form::Sequence { dialect, .. }, Some(from_us)) => Form::Sequence { dialect, from_us },
         (_, Some(_)) => {
             let why = "--from is only for --to mermaid and --to plantuml. Remove it.";
-            return Err(Fail::Sentence(why.into()));
+            return Err(CliError::Message(why.into()));
         }
     };
     if let Some(why) = form.objection(&recording) {
-        return Err(about(file, why));
+        return Err(file_error(file, why));
     }
 
-    let mut sink = Sink::create(arguments.out.as_deref(), file)?;
+    let mut sink = OutputWriter::create(arguments.out.as_deref(), file)?;
     let done = {
         let (mut out, remark) = (&mut sink, |remark| complain(&String::from(remark)));
-        let watch = Watch { end_us: recording.end.at_us, progress: Progress::new() };
+        let watch = Watch { end_us: recording.end.at_us, progress: ProgressLine::new() };
         tell(&recording, &mut (form.writer(&mut out, &remark), watch)).map(drop)
     };
     match done {
-        Ok(()) => sink.finish().map(|()| End::Held),
-        Err(TellError::Recording(why)) => Err(about(file, told(&why))),
+        Ok(()) => sink.finish().map(|()| CliOutcome::Success),
+        Err(TellError::Recording(why)) => Err(file_error(file, describe_recording_error(&why))),
         Err(TellError::Listener(why)) => Err(sink.trouble(&why)),
     }
 }
@@ -65,7 +65,7 @@ pub fn export(arguments: &Arguments) -> CameOut {
 /// Shows the progress of an export, and stops it on Ctrl-C.
 struct Watch {
     end_us: u64,
-    progress: Progress,
+    progress: ProgressLine,
 }
 
 impl Listener for Watch {

@@ -7,7 +7,9 @@ use crate::campaign::{canary, how_far, work};
 use crate::input::{deadline, length, seeds, shard, wait};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, Saving, is_standard, json_line, say_beside, threads};
+use crate::output::{
+    CliError, CliOutcome, CliResult, ProgressLine, Saving, is_standard, json_line, say_beside, threads,
+};
 use crate::run::{broken, witness};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -18,7 +20,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use wavetank::check::{Property, Violation};
-use wavetank::explore::{Counts, ENDING_US, Hunt, Plan as Trouble, Report, hunt};
+use wavetank::explore::{Counts, ENDING_US, Hunt, Plan as FaultPlan, Report, hunt};
 use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Options;
@@ -26,7 +28,7 @@ use wavetank::timeline::{RUN_US_MAX, SEMANTICS};
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
-pub struct Arguments {
+pub struct FuzzArgs {
     /// Seeds, one run each: 0..1000 is a thousand runs, 7..8 is one
     #[arg(long, value_name = "A..B", value_parser = seeds, required_unless_present = "budget")]
     pub seeds: Option<Range<u64>>,
@@ -126,13 +128,13 @@ impl Ending {
     }
 }
 
-impl Arguments {
+impl FuzzArgs {
     /// Returns the fuzzer's configuration for these seeds.
     pub fn hunt(&self, seeds: Range<u64>) -> Hunt {
         Hunt {
             plan: match self.plan {
-                Plan::Figure2 => Trouble::Figure2,
-                Plan::All => Trouble::All,
+                Plan::Figure2 => FaultPlan::Figure2,
+                Plan::All => FaultPlan::All,
             },
             servers: self.servers.unwrap_or(0),
             until_us: self.length,
@@ -160,7 +162,7 @@ impl Arguments {
     /// open-ended.
     fn part(&self) -> Range<u64> {
         match &self.seeds {
-            Some(seeds) => part(seeds, self.shard),
+            Some(seeds) => shard_seeds(seeds, self.shard),
             // `RandomState` is std's source of randomness. Halving the number leaves room for the seeds after
             // it.
             None => RandomState::new().hash_one(0) >> 1..u64::MAX,
@@ -168,9 +170,9 @@ impl Arguments {
     }
 }
 
-pub fn fuzz(arguments: &Arguments) -> CameOut {
+pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
     if arguments.out.is_some() && arguments.out == arguments.keep {
-        return Err(Fail::Sentence(
+        return Err(CliError::Message(
             "--out and --keep name the same file. Choose two different files.".into(),
         ));
     }
@@ -178,7 +180,7 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
     // A recording can't be longer than `RUN_US_MAX`, so a longer run could not be replayed.
     let ending_us = if let Ending::Never = arguments.ending { 0 } else { ENDING_US };
     if arguments.length + ending_us > RUN_US_MAX {
-        return Err(Fail::Sentence(format!(
+        return Err(CliError::Message(format!(
             "--length: a run continues for {} s after its faults, and can last at most {} s in all. Use {}s or less, or \
              --ending never.",
             ending_us / 1_000_000,
@@ -193,36 +195,36 @@ pub fn fuzz(arguments: &Arguments) -> CameOut {
     }
 
     canary(arguments, seeds.start)?;
-    let mut hunted = arguments.hunt(seeds);
+    let mut config = arguments.hunt(seeds);
     let restrict = |options: &mut Options| arguments.restrict(options);
-    let mut came = hunt(&hunted, threads(arguments.threads), restrict, watch(&hunted, arguments.budget));
+    let mut result = hunt(&config, threads(arguments.threads), restrict, watch(&config, arguments.budget));
     if arguments.seeds.is_none() && arguments.is_over() {
         // Without `--seeds`, running out of time is the normal end.
-        hunted.seeds.end = hunted.seeds.start + came.runs;
-        came.cancelled = false;
+        config.seeds.end = config.seeds.start + result.runs;
+        result.cancelled = false;
     }
 
     let words =
-        if arguments.json { json(&hunted, arguments, &came) } else { told(&hunted, arguments, &came) };
+        if arguments.json { json(&config, arguments, &result) } else { told(&config, arguments, &result) };
     // Where one of them goes to standard output, the words do not.
     let beside = [&arguments.out, &arguments.keep].into_iter().flatten().find(|path| is_standard(path));
     say_beside(&words, beside.map(PathBuf::as_path))?;
-    for (run, path) in [(&came.first, &arguments.out), (&came.held, &arguments.keep)] {
+    for (run, path) in [(&result.first, &arguments.out), (&result.held, &arguments.keep)] {
         if let (Some(run), Some(path)) = (run, path) {
             arguments.saving.save(&run.recording, path)?;
         }
     }
 
-    Ok(match came {
-        Report { cancelled: true, .. } if interrupt::asked() => End::Interrupted,
-        Report { hits: 1.., .. } if !arguments.finds_ok => End::Not,
-        Report { cancelled: true, .. } => End::Bound,
-        _ => End::Held,
+    Ok(match result {
+        Report { cancelled: true, .. } if interrupt::asked() => CliOutcome::Interrupted,
+        Report { hits: 1.., .. } if !arguments.finds_ok => CliOutcome::Negative,
+        Report { cancelled: true, .. } => CliOutcome::LimitReached,
+        _ => CliOutcome::Success,
     })
 }
 
 /// Returns the seeds of shard `i` of `n`. The shards differ in length by at most one.
-pub fn part(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
+pub fn shard_seeds(seeds: &Range<u64>, shard: Option<(u64, u64)>) -> Range<u64> {
     let Some((which, of)) = shard else { return seeds.clone() };
     let length = u128::from(seeds.end - seeds.start);
     let end = |part: u64| seeds.start + (length * u128::from(part) / u128::from(of)) as u64;
@@ -237,9 +239,9 @@ pub fn shard_of(seeds: &Range<u64>, seed: u64, of: u64) -> u64 {
 }
 
 /// Returns a callback that shows progress, and stops the fuzzer at the deadline.
-fn watch(hunted: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
-    let of = hunted.seeds.end - hunted.seeds.start;
-    let (mut progress, begun) = (Progress::new(), Instant::now());
+fn watch(config: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
+    let of = config.seeds.end - config.seeds.start;
+    let (mut progress, begun) = (ProgressLine::new(), Instant::now());
     move |report| {
         progress.show(|| how_far((report.runs, report.runs, of), begun.elapsed(), report.hits, until));
         until.is_none_or(|until| Instant::now() < until)
@@ -247,7 +249,7 @@ fn watch(hunted: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool +
 }
 
 /// Returns the command line that repeats the run of one seed.
-fn again(arguments: &Arguments, seed: u64) -> String {
+fn again(arguments: &FuzzArgs, seed: u64) -> String {
     let mut text = format!("wavetank fuzz --seeds {seed}..{}", seed.saturating_add(1));
     if let Plan::All = arguments.plan {
         text.push_str(" --plan all");
@@ -274,40 +276,40 @@ fn again(arguments: &Arguments, seed: u64) -> String {
 }
 
 /// Formats the result as text: the verdict, and then statistics.
-fn told(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
-    let seeds = &hunted.seeds;
+fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
+    let seeds = &config.seeds;
     let mut text = format!(
         "Seeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.\n",
         seeds.start,
         seeds.end,
-        count(came.runs, "run"),
-        count(came.simulated_us / 60_000_000, "simulated minute")
+        count(result.runs, "run"),
+        count(result.simulated_us / 60_000_000, "simulated minute")
     );
-    if came.cancelled {
+    if result.cancelled {
         let _ = writeln!(
             text,
             "{}, with {} left.",
             if interrupt::asked() { "Stopped by Ctrl-C" } else { "The time was up" },
-            count(seeds.end - seeds.start - came.runs, "seed")
+            count(seeds.end - seeds.start - result.runs, "seed")
         );
     }
-    for (what, times) in came.counts.iter().filter(|(_, times)| *times > 0) {
+    for (what, times) in result.counts.iter().filter(|(_, times)| *times > 0) {
         let _ = writeln!(text, "{times:>12} {what}");
     }
-    if let Some(run) = &came.held
+    if let Some(run) = &result.held
         && arguments.keep.is_some()
     {
         let _ = writeln!(text, "All properties held with seed {}. Its recording is kept.", run.seed);
     } else if arguments.keep.is_some() {
         text.push_str("There was no run without a violation, so none is kept.\n");
     }
-    let Some(hit) = &came.first else {
-        text.push_str(if came.runs > 0 { "All properties held.\n" } else { "" });
+    let Some(hit) = &result.first else {
+        text.push_str(if result.runs > 0 { "All properties held.\n" } else { "" });
         return text;
     };
     if arguments.all {
-        let first = came.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
-        let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", came.hits, all(first));
+        let first = result.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
+        let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", result.hits, all(first));
     }
     let _ = writeln!(text, "Seed {} (wavetank {VERSION}):", hit.seed);
     for (violation, events) in witness(&hit.recording) {
@@ -328,7 +330,7 @@ struct Line<'a> {
     wavetank: &'static str,
     semantics: u32,
     seeds: [String; 2],
-    plan: Trouble,
+    plan: FaultPlan,
     length_us: u64,
     ending: wavetank::explore::Ending,
     servers: Option<u8>,
@@ -353,27 +355,27 @@ struct First<'a> {
     again: String,
 }
 
-fn json(hunted: &Hunt, arguments: &Arguments, came: &Report) -> String {
+fn json(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
     let line = Line {
         format: "wavetank-fuzz",
         version: 1,
         wavetank: VERSION,
         semantics: SEMANTICS,
-        seeds: [hunted.seeds.start, hunted.seeds.end].map(|seed| seed.to_string()),
-        plan: hunted.plan,
-        length_us: hunted.until_us,
-        ending: hunted.ending,
+        seeds: [config.seeds.start, config.seeds.end].map(|seed| seed.to_string()),
+        plan: config.plan,
+        length_us: config.until_us,
+        ending: config.ending,
         servers: arguments.servers,
-        off: hunted.off,
+        off: config.off,
         paper: arguments.paper,
-        runs: came.runs,
-        simulated_us: came.simulated_us,
-        counts: &came.counts,
-        hits: came.hits,
-        interrupted: came.cancelled,
-        violations: &came.violations,
-        held: came.held.as_ref().map(|run| run.seed.to_string()),
-        first: came.first.as_ref().map(|hit| First {
+        runs: result.runs,
+        simulated_us: result.simulated_us,
+        counts: &result.counts,
+        hits: result.hits,
+        interrupted: result.cancelled,
+        violations: &result.violations,
+        held: result.held.as_ref().map(|run| run.seed.to_string()),
+        first: result.first.as_ref().map(|hit| First {
             seed: hit.seed.to_string(),
             violation: hit.violation.as_ref(),
             again: again(arguments, hit.seed),

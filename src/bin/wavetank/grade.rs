@@ -1,8 +1,8 @@
 //! `wavetank grade`: grades the files that students have handed in for a lesson.
 
 use crate::builtin::lesson_text;
-use crate::input::unreadable;
-use crate::output::{CameOut, End, Fail, about, complain, not_over, report, write_bytes};
+use crate::input::read_error;
+use crate::output::{CliError, CliOutcome, CliResult, complain, file_error, not_over, report, write_bytes};
 use clap::Args;
 use std::fs;
 use std::io::Read;
@@ -12,7 +12,7 @@ use wavetank::i18n::say;
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
-pub struct Arguments {
+pub struct GradeArgs {
     /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
@@ -34,12 +34,12 @@ const AFTER: &str = "\
 Right answers and reached goals are not read from the files: each run is replayed. Answers to predictions can't be \
 checked in this way; a file that was edited since it was saved is reported.";
 
-pub fn grade(arguments: &Arguments) -> CameOut {
+pub fn grade(arguments: &GradeArgs) -> CliResult {
     let lesson = &arguments.assignment;
     // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
     let file = std::path::absolute(lesson).ok().filter(|file| file.is_file());
     let class = Class::new(&file.as_ref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
-    let mut class = class.map_err(|why| about(lesson, why))?;
+    let mut class = class.map_err(|why| file_error(lesson, why))?;
     if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
         class.set_address(&address);
     }
@@ -49,7 +49,7 @@ pub fn grade(arguments: &Arguments) -> CameOut {
     let Report { text, warnings, is_complete, .. } = class.report(arguments.format, &name);
     warnings.iter().for_each(|warning| complain(warning));
     let no_files =
-        || Fail::Sentence("no .json file is there. Name the folder with the learners' files.".into());
+        || CliError::Message("no .json file is there. Name the folder with the learners' files.".into());
     let text = text.ok_or_else(no_files)?;
 
     if let Some(path) = &arguments.xlsx {
@@ -57,7 +57,7 @@ pub fn grade(arguments: &Arguments) -> CameOut {
         write_bytes(path, &workbook(&class.table()))?;
     }
     report(&text)?;
-    Ok(if is_complete { End::Held } else { End::Not })
+    Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 /// Where `wavetank course` publishes a lesson, if it lies below a course's outline.
@@ -68,19 +68,19 @@ fn address_in_course(file: &Path) -> Option<String> {
     Some(format!("course/{}", below.to_string_lossy()))
 }
 
-fn read_class(class: &mut Class, paths: &[PathBuf]) -> Result<(), Fail> {
+fn read_class(class: &mut Class, paths: &[PathBuf]) -> Result<(), CliError> {
     if let [archive] = paths
         && is_archive(archive)
     {
         if size(archive) > ARCHIVE_MAX {
-            return Err(about(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
+            return Err(file_error(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
         }
-        let bytes = fs::read(archive).map_err(|why| unreadable(archive, &why))?;
-        return class.add_archive(&bytes, &|_| ()).map_err(|why| about(archive, why));
+        let bytes = fs::read(archive).map_err(|why| read_error(archive, &why))?;
+        return class.add_archive(&bytes, &|_| ()).map_err(|why| file_error(archive, why));
     }
     for (name, path) in listed(paths)? {
         let read = || read(&path).map_err(|why| say!("grade-unreadable", why = why.to_string()));
-        class.add(&name, size(&path), &read).map_err(|why| Fail::Sentence(why.into()))?;
+        class.add(&name, size(&path), &read).map_err(|why| CliError::Message(why.into()))?;
     }
     Ok(())
 }
@@ -102,7 +102,7 @@ fn read(path: &Path) -> std::io::Result<Vec<u8>> {
 }
 
 /// All files, each with its path below its argument, or with its whole path where that alone tells files apart.
-fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, Fail> {
+fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, CliError> {
     let slashed = |path: &Path| path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
     let mut files = Vec::new();
     for path in paths {
@@ -127,15 +127,15 @@ fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, Fail> {
     Ok(files.into_iter().map(|(name, path, _)| (name, path)).collect())
 }
 
-fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), Fail> {
+fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
     if !path.is_dir() {
         files.push(path.into());
         return Ok(());
     }
-    for entry in fs::read_dir(path).map_err(|why| unreadable(path, &why))? {
-        let below = entry.map_err(|why| unreadable(path, &why))?.path();
+    for entry in fs::read_dir(path).map_err(|why| read_error(path, &why))? {
+        let below = entry.map_err(|why| read_error(path, &why))?.path();
         if files.len() > FILES_MAX {
-            return Err(about(path, say!("grade-too-many", most = FILES_MAX)));
+            return Err(file_error(path, say!("grade-too-many", most = FILES_MAX)));
         }
         // A link to a folder may lead in a circle. It gets a row, as any file that can't be read.
         if below.is_symlink() || below.ends_with(".git") { files.push(below) } else { walk(&below, files)? }

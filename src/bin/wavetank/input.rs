@@ -1,6 +1,6 @@
 //! What people type, and the files that they name.
 
-use crate::output::{Fail, about, complain};
+use crate::output::{CliError, complain, file_error};
 use clap::Args;
 use std::fs::File;
 use std::io::{self, Read};
@@ -40,7 +40,7 @@ pub struct Source {
 
 impl Source {
     /// Reads the recording, and applies `--on`, `--off`, `--paper` and `--until`.
-    pub fn recording(&self) -> Result<Recording, Fail> {
+    pub fn recording(&self) -> Result<Recording, CliError> {
         let mut recording = recording(&self.file)?;
         self.change_rules(&mut recording)?;
         if self.paper {
@@ -50,14 +50,16 @@ impl Source {
             recording.end = Stamp { at_us, k: u32::MAX };
             recording.actions.retain(|stamped| stamped.when <= recording.end);
         }
-        recording.check().map_err(|why| about(&self.file, told(&why)))?;
+        recording.check().map_err(|why| file_error(&self.file, describe_recording_error(&why)))?;
         Ok(recording)
     }
 
     /// Applies `--on` and `--off` to the setup, and to every action that switches rules.
-    fn change_rules(&self, recording: &mut Recording) -> Result<(), Fail> {
+    fn change_rules(&self, recording: &mut Recording) -> Result<(), CliError> {
         if let Some(rule) = self.off.iter().find(|rule| self.on.contains(rule)) {
-            return Err(Fail::Sentence(format!("‘{rule}’ can't be both on and off. Remove --on or --off.")));
+            return Err(CliError::Message(format!(
+                "‘{rule}’ can't be both on and off. Remove --on or --off."
+            )));
         }
 
         let changed = |rules: Rules| {
@@ -88,7 +90,7 @@ fn restrict_to_paper(recording: &mut Recording) {
 
 /// Reads a recording from a file or a shared link. Of a document with several branches, returns the current
 /// one.
-pub fn recording(path: &Path) -> Result<Recording, Fail> {
+pub fn recording(path: &Path) -> Result<Recording, CliError> {
     let link = path.to_str().filter(|text| is_link(text) && !path.exists());
     let (name, text) = match link {
         // A link is too long to quote in an error message.
@@ -97,21 +99,21 @@ pub fn recording(path: &Path) -> Result<Recording, Fail> {
     };
     if let runs @ 2.. = runs_in(&text).len() {
         let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
-        return Err(about(name, format!("this file holds {runs} runs, one in each line. {advice}")));
+        return Err(file_error(name, format!("this file holds {runs} runs, one in each line. {advice}")));
     }
 
-    let document = Document::from_text(&text).map_err(|why| about(name, told_of_document(&why)))?;
+    let document = Document::from_text(&text).map_err(|why| file_error(name, told_of_document(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
-    let branch = branch.ok_or_else(|| about(name, "there is no branch in it."))?;
+    let branch = branch.ok_or_else(|| file_error(name, "there is no branch in it."))?;
     say_how_it_stands(name, &branch)?;
     Ok(branch.recording)
 }
 
 /// Warns on standard error if a recording made under older semantics may replay differently.
-fn say_how_it_stands(name: &Path, branch: &BranchData) -> Result<(), Fail> {
+fn say_how_it_stands(name: &Path, branch: &BranchData) -> Result<(), CliError> {
     let made_by = branch.recording.semantics;
     if made_by < SEMANTICS {
-        let standing = branch.standing().map_err(|why| about(name, told(&why)))?;
+        let standing = branch.standing().map_err(|why| file_error(name, describe_recording_error(&why)))?;
         if let Some(sentence) = explain::standing(standing, made_by) {
             complain(&format!("{}: {sentence}", name.display()));
         }
@@ -126,14 +128,14 @@ fn told_of_document(why: &DocumentError) -> String {
             "the run has version {version}, but this wavetank reads only up to version {DOCUMENT}. Use the version that \
              saved it, or a later one."
         ),
-        DocumentError::Recording(why) => told(why),
-        DocumentError::Branch(number, why) => format!("branch {number}: {}", told(why)),
+        DocumentError::Recording(why) => describe_recording_error(why),
+        DocumentError::Branch(number, why) => format!("branch {number}: {}", describe_recording_error(why)),
         why => why.to_string(),
     }
 }
 
 /// Words a recording's error, with advice for users of the command line.
-pub fn told(why: &RecordingError) -> String {
+pub fn describe_recording_error(why: &RecordingError) -> String {
     match why {
         RecordingError::Newer(format) => format!(
             "the recording has format {format}, but this wavetank reads only up to format {FORMAT}. Use the version that \
@@ -148,19 +150,19 @@ pub fn told(why: &RecordingError) -> String {
 }
 
 /// Opens a file, or standard input.
-fn source(path: &Path) -> Result<Box<dyn Read>, Fail> {
+fn source(path: &Path) -> Result<Box<dyn Read>, CliError> {
     if path == Path::new("-") {
         return Ok(Box::new(io::stdin()));
     }
-    File::open(path).map(|file| Box::new(file) as Box<dyn Read>).map_err(|why| unreadable(path, &why))
+    File::open(path).map(|file| Box::new(file) as Box<dyn Read>).map_err(|why| read_error(path, &why))
 }
 
-pub fn unreadable(path: &Path, why: &io::Error) -> Fail {
-    about(path, format!("can't be read ({why})."))
+pub fn read_error(path: &Path, why: &io::Error) -> CliError {
+    file_error(path, format!("can't be read ({why})."))
 }
 
 /// Shows a file piece by piece, however long it is.
-pub fn pieces(path: &Path, mut take: impl FnMut(&[u8]) -> Result<(), Fail>) -> Result<(), Fail> {
+pub fn pieces(path: &Path, mut take: impl FnMut(&[u8]) -> Result<(), CliError>) -> Result<(), CliError> {
     let mut input = source(path)?;
     let mut piece = vec![0; 1 << 18];
     loop {
@@ -168,27 +170,27 @@ pub fn pieces(path: &Path, mut take: impl FnMut(&[u8]) -> Result<(), Fail>) -> R
             Ok(0) => return Ok(()),
             Ok(length) => take(&piece[..length])?,
             Err(why) if why.kind() == io::ErrorKind::Interrupted => {}
-            Err(why) => return Err(unreadable(path, &why)),
+            Err(why) => return Err(read_error(path, &why)),
         }
     }
 }
 
 /// The text of a file of at most that many bytes, in any of the forms that [`import::text`] reads.
-pub fn text(path: &Path, bytes_max: u64) -> Result<String, Fail> {
+pub fn text(path: &Path, bytes_max: u64) -> Result<String, CliError> {
     // UTF-16 takes twice as many.
     let (mut bytes, most) = (Vec::new(), bytes_max + bytes_max.min(32 << 20));
-    source(path)?.take(most + 1).read_to_end(&mut bytes).map_err(|why| unreadable(path, &why))?;
+    source(path)?.take(most + 1).read_to_end(&mut bytes).map_err(|why| read_error(path, &why))?;
     if bytes.len() as u64 > most {
-        return Err(about(path, say!("file-too-long", most = bytes_max.to_string())));
+        return Err(file_error(path, say!("file-too-long", most = bytes_max.to_string())));
     }
-    import::text(&bytes, bytes_max as usize).map_err(|why| about(path, why))
+    import::text(&bytes, bytes_max as usize).map_err(|why| file_error(path, why))
 }
 
 /// The files in a folder and its subfolders, by name. Hidden ones and links to folders are left out.
-pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Fail> {
+pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let mut files = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(|why| unreadable(folder, &why))? {
-        let entry = entry.map_err(|why| unreadable(folder, &why))?;
+    for entry in std::fs::read_dir(folder).map_err(|why| read_error(folder, &why))? {
+        let entry = entry.map_err(|why| read_error(folder, &why))?;
         if entry.file_name().as_encoded_bytes().starts_with(b".") {
             continue;
         }

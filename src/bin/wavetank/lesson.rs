@@ -2,7 +2,7 @@
 
 use crate::builtin::{lesson_text, lessons};
 use crate::limits::{Limits, end, look};
-use crate::output::{CameOut, End, about, report};
+use crate::output::{CliOutcome, CliResult, file_error, report};
 use crate::search::tell;
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
@@ -13,7 +13,7 @@ use wavetank::learn::lesson::{
 use wavetank::timeline::Run;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct LessonArgs {
     #[command(subcommand)]
     what: What,
 }
@@ -50,64 +50,64 @@ enum What {
     },
 }
 
-pub fn lesson(arguments: &Arguments) -> CameOut {
+pub fn lesson(arguments: &LessonArgs) -> CliResult {
     match &arguments.what {
         What::Check { files, states } => check(files, *states),
         What::Par { file, limits } => par(file, limits),
         What::List => {
             let lines = lessons().into_iter().map(|(name, title)| format!("{name:18} {title}\n"));
-            report(&lines.collect::<String>()).map(|()| End::Held)
+            report(&lines.collect::<String>()).map(|()| CliOutcome::Success)
         }
         What::Export { file, no_solutions } => export(file, *no_solutions),
     }
 }
 
-fn export(file: &Path, no_solutions: bool) -> CameOut {
+fn export(file: &Path, no_solutions: bool) -> CliResult {
     let mut text = lesson_text(file)?;
     if no_solutions {
-        text = without_solutions(&text).map_err(|flaws| about(file, &flaws[0]))?;
+        text = without_solutions(&text).map_err(|flaws| file_error(file, &flaws[0]))?;
     }
-    report(&text).map(|()| End::Held)
+    report(&text).map(|()| CliOutcome::Success)
 }
 
-fn par(file: &Path, limits: &Limits) -> CameOut {
+fn par(file: &Path, limits: &Limits) -> CliResult {
     let text = lesson_text(file)?;
-    let lesson = parse(&text).map_err(|flaws| about(file, flaws[0].to_string()))?;
+    let lesson = parse(&text).map_err(|flaws| file_error(file, flaws[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
         return shortest_known(file, &text, &lesson);
     }
 
-    let (start, quest) = lesson.quest().map_err(|flaw| about(file, flaw.to_string()))?;
+    let (start, quest) = lesson.quest().map_err(|flaw| file_error(file, flaw.to_string()))?;
     let found = look(&limits.apply(quest));
     let Some(steps) = &found.run else {
         report("Not found within these limits.\n")?;
         return Ok(end(found.ended));
     };
 
-    let mut said = format!("par: {}\n", steps.len());
-    tell(start, &[], limits.grain(), steps, &mut said)?;
-    report(&said)?;
-    Ok(End::Held)
+    let mut output = format!("par: {}\n", steps.len());
+    tell(start, &[], limits.grain(), steps, &mut output)?;
+    report(&output)?;
+    Ok(CliOutcome::Success)
 }
 
 /// Shortens the lesson's own solutions, and prints the best one.
-fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CameOut {
+fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CliResult {
     let step = lesson.first_task();
-    let task = lesson.task(step).map_err(|flaw| about(file, flaw.to_string()))?;
+    let task = lesson.task(step).map_err(|flaw| file_error(file, flaw.to_string()))?;
     let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
     let best = shortened.min_by_key(|(par, _)| par.gestures);
     let (par, script) = best.ok_or_else(|| {
-        about(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
+        file_error(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
     })?;
 
     let commands: Vec<&str> =
         script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
     report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
-    Ok(End::Held)
+    Ok(CliOutcome::Success)
 }
 
-fn check(files: &[PathBuf], states: bool) -> CameOut {
-    let (mut said, mut good) = (String::new(), true);
+fn check(files: &[PathBuf], states: bool) -> CliResult {
+    let (mut output, mut good) = (String::new(), true);
     for path in files {
         let text = lesson_text(path)?;
         let flaws = flaws(&text);
@@ -116,18 +116,18 @@ fn check(files: &[PathBuf], states: bool) -> CameOut {
         let name = path.display();
         // Writing to a string never fails.
         for Flaw { line, what } in &flaws {
-            let _ = writeln!(said, "{name}:{line}: {what}");
+            let _ = writeln!(output, "{name}:{line}: {what}");
         }
         if let Some(lesson) = parse(&text).ok().filter(|_| states) {
-            said.push_str(&told(&lesson));
+            output.push_str(&told(&lesson));
         }
         if flaws.is_empty() {
-            let _ = writeln!(said, "{name}: good");
+            let _ = writeln!(output, "{name}: good");
         }
     }
 
-    report(&said)?;
-    Ok(if good { End::Held } else { End::Not })
+    report(&output)?;
+    Ok(if good { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 /// Returns a lesson's syntax errors, or else the errors found by playing it.

@@ -2,7 +2,7 @@
 
 use crate::input::bytes;
 use crate::interrupt;
-use crate::output::{End, Progress, threads};
+use crate::output::{CliOutcome, ProgressLine, threads};
 use clap::{Args, ValueEnum};
 use wavetank::explore::{Bound, Bounds, Ended, Found, Grain as Step, Search, advice, search};
 use wavetank::i18n::all;
@@ -89,7 +89,7 @@ impl Limits {
 
 /// Runs a search, with a progress line.
 pub fn look(within: &Search) -> Found {
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     search(within, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
@@ -101,12 +101,12 @@ pub fn look(within: &Search) -> Found {
 }
 
 /// Maps the reason why a search stopped to an exit status.
-pub fn end(ended: Ended) -> End {
+pub fn end(ended: Ended) -> CliOutcome {
     match ended {
-        Ended::Found => End::Held,
-        Ended::Exhausted => End::Not,
-        Ended::Cancelled => End::Interrupted,
-        Ended::Steps | Ended::States | Ended::Memory => End::Bound,
+        Ended::Found => CliOutcome::Success,
+        Ended::Exhausted => CliOutcome::Negative,
+        Ended::Cancelled => CliOutcome::Interrupted,
+        Ended::Steps | Ended::States | Ended::Memory => CliOutcome::LimitReached,
     }
 }
 

@@ -26,10 +26,10 @@ mod shrink;
 mod states;
 mod test;
 mod together;
-mod watchman;
+mod watchdog;
 
 use clap::{Parser, Subcommand};
-use output::Fail;
+use output::CliError;
 use std::process::ExitCode;
 
 /// Simulate Raft clusters: replay recorded runs, find violated properties, export runs to other programs
@@ -56,41 +56,41 @@ campaigns, experiments, write-your-own, go-lab or protocol.";
 #[derive(Subcommand)]
 enum Command {
     /// Replay a recording and report what happened
-    Run(run::Arguments),
+    Run(run::RunArgs),
     /// Look for violated properties under random faults, one run per seed
-    Fuzz(fuzz::Arguments),
+    Fuzz(fuzz::FuzzArgs),
     /// Add up the shards of a fuzzing campaign, and shrink what was found
-    Merge(merge::Arguments),
+    Merge(merge::MergeArgs),
     /// Compare settings over many runs: time to a new leader, time to commit, or availability
-    Measure(measure::Arguments),
+    Measure(measure::MeasureArgs),
     /// Find the shortest run that reaches a goal
-    Search(search::Arguments),
+    Search(search::SearchArgs),
     /// Find a run that leads to a state, or explain why none does
-    Reach(reach::Arguments),
+    Reach(reach::ReachArgs),
     /// Answer what exams ask about a state: who can win, which entries are safe, how logs are repaired
-    Sheet(sheet::Arguments),
+    Sheet(sheet::SheetArgs),
     /// Write a starter for a Raft server of your own, in Python or JavaScript
-    New(new::Arguments),
+    New(new::NewArgs),
     /// Test your own Raft server, in any language, against Figure 2
-    Test(test::Arguments),
+    Test(test::TestArgs),
     /// Reduce a recording to a small one with the same violation
-    Shrink(shrink::Arguments),
+    Shrink(shrink::ShrinkArgs),
     /// Export a recorded run for other programs
-    Export(export::Arguments),
+    Export(export::ExportArgs),
     /// Check whether a history of client operations is linearizable
-    CheckHistory(check_history::Arguments),
+    CheckHistory(check_history::CheckHistoryArgs),
     /// Read what real Raft systems wrote (OVSDB, etcd, NATS and others), tell what happened, and check it
-    Open(open::Arguments),
+    Open(open::OpenArgs),
     /// Check, list and export lessons for the page
-    Lesson(lesson::Arguments),
+    Lesson(lesson::LessonArgs),
     /// Grade what learners have saved of a lesson
-    Grade(grade::Arguments),
+    Grade(grade::GradeArgs),
     /// List the rules that can be turned off
     Rules,
     /// Measure how soon random faults show that a rule is off
-    Power(power::Arguments),
+    Power(power::PowerArgs),
     /// Find violations that need several rules off
-    Together(together::Arguments),
+    Together(together::TogetherArgs),
 }
 
 /// The part of the manual that `wavetank help TOPIC` asks for. The help of commands is clap's.
@@ -113,7 +113,7 @@ fn main() -> ExitCode {
             return ExitCode::from(if why.use_stderr() { 2 } else { 0 });
         }
     };
-    let came_out = match cli.command {
+    let result = match cli.command {
         Command::Run(arguments) => run::run(&arguments),
         Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
         Command::Merge(arguments) => merge::merge(&arguments),
@@ -133,15 +133,15 @@ fn main() -> ExitCode {
         Command::Power(arguments) => power::power(&arguments),
         Command::Together(arguments) => together::together(&arguments),
     };
-    match came_out {
+    match result {
         Ok(end) => ExitCode::from(end.code()),
         // Whoever reads has had enough: that is no mistake.
-        Err(Fail::Closed) => ExitCode::SUCCESS,
-        Err(Fail::Interrupted(sentence)) => {
+        Err(CliError::PipeClosed) => ExitCode::SUCCESS,
+        Err(CliError::Interrupted(sentence)) => {
             output::complain(&sentence);
             ExitCode::from(interrupt::CODE)
         }
-        Err(Fail::Sentence(sentence)) => {
+        Err(CliError::Message(sentence)) => {
             output::complain(&sentence);
             ExitCode::from(2)
         }

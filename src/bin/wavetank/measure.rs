@@ -1,7 +1,9 @@
 //! `wavetank measure`: an experiment on all cores.
 
 use crate::interrupt;
-use crate::output::{self, CameOut, End, Fail, Progress, is_standard, json_line, report, say_beside};
+use crate::output::{
+    self, CliError, CliOutcome, CliResult, ProgressLine, is_standard, json_line, report, say_beside,
+};
 use clap::Args;
 use serde::Serialize;
 use serde_json::Number;
@@ -10,7 +12,7 @@ use wavetank::explore::measure::{Curve, Distribution, Experiment, Results, Stati
 
 #[derive(Args)]
 #[command(after_help = list_presets())]
-pub struct Arguments {
+pub struct MeasureArgs {
     /// failover, commit, availability, or a preset
     experiment: String,
     /// Compare up to six values of a parameter, as in election=150-155,150-300
@@ -50,35 +52,36 @@ fn list_presets() -> String {
     )
 }
 
-impl Arguments {
-    fn read_experiment(&self) -> Result<Experiment, Fail> {
+impl MeasureArgs {
+    fn read_experiment(&self) -> Result<Experiment, CliError> {
         let flags = [("vary", &self.vary), ("trials", &self.trials), ("seed", &self.seed)];
         let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
         let lines: Vec<String> =
             [self.experiment.clone()].into_iter().chain(self.set.clone()).chain(flags).collect();
-        Experiment::parse(&lines.join("\n")).map_err(|why| Fail::Sentence(why.to_string()))
+        Experiment::parse(&lines.join("\n")).map_err(|why| CliError::Message(why.to_string()))
     }
 
     /// The file that goes to standard output, if one does. No two results may go to one place.
-    fn find_standard_output(&self) -> Result<Option<&Path>, Fail> {
+    fn find_standard_output(&self) -> Result<Option<&Path>, CliError> {
         let paths: Vec<&Path> =
             [&self.csv, &self.svg, &self.out].into_iter().filter_map(Option::as_deref).collect();
         let standard = paths.iter().copied().find(|path| is_standard(path));
         let shared = (1..paths.len()).find(|at| paths[..*at].contains(&paths[*at])).map(|at| paths[at]);
         match shared.or(standard.filter(|_| self.json)) {
-            Some(path) => {
-                Err(output::about(path, "two results would be written there. Give each a file of its own."))
-            }
+            Some(path) => Err(output::file_error(
+                path,
+                "two results would be written there. Give each a file of its own.",
+            )),
             None => Ok(standard),
         }
     }
 }
 
-pub fn measure(arguments: &Arguments) -> CameOut {
+pub fn measure(arguments: &MeasureArgs) -> CliResult {
     let (experiment, standard) = (arguments.read_experiment()?, arguments.find_standard_output()?);
 
     interrupt::heeded();
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let results = Results::new(experiment).complete(output::threads(arguments.threads), |results| {
         let (done, all) = results.progress();
         progress.show(|| format!("{done} of {all} runs"));
@@ -100,7 +103,7 @@ pub fn measure(arguments: &Arguments) -> CameOut {
     if let Some(path) = &arguments.out {
         record_worst(&results, &distributions).into_iter().try_for_each(|run| write(path, run))?;
     }
-    Ok(if results.is_complete() { End::Held } else { End::Interrupted })
+    Ok(if results.is_complete() { CliOutcome::Success } else { CliOutcome::Interrupted })
 }
 
 /// Returns the worst trial of all settings as a JSON document that the page opens.

@@ -2,12 +2,14 @@
 //! each finding.
 
 use crate::campaign::lasting;
-use crate::input::told;
+use crate::input::describe_recording_error;
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, json_line, not_written, report, threads, write};
+use crate::output::{
+    CliError, CliOutcome, CliResult, ProgressLine, file_error, json_line, report, threads, write, write_error,
+};
 use crate::shard::{Find, Recipe, Shard, Sums, What};
-use crate::watchman::Unfinished;
+use crate::watchdog::AbortReason;
 use clap::Args;
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -25,7 +27,7 @@ use wavetank_guest::Failure;
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
-pub struct Arguments {
+pub struct MergeArgs {
     /// Folders that `wavetank fuzz --out-dir` has written to
     #[arg(value_name = "DIR", required = true)]
     folders: Vec<PathBuf>,
@@ -93,7 +95,7 @@ struct Shown {
     failure: Option<Failure>,
 }
 
-pub fn merge(arguments: &Arguments) -> CameOut {
+pub fn merge(arguments: &MergeArgs) -> CliResult {
     let (files, repeated) = distinct(read(&arguments.folders)?)?;
     let mut sums = Sums::default();
     let mut worked_ms = 0;
@@ -127,20 +129,21 @@ pub fn merge(arguments: &Arguments) -> CameOut {
 
     report(&if arguments.json { json_line(&merged) } else { merged.told() })?;
     Ok(match () {
-        () if interrupt::asked() => End::Interrupted,
-        () if !merged.finds.is_empty() => End::Not,
-        () if !merged.missing.is_empty() => End::Bound,
-        () => End::Held,
+        () if interrupt::asked() => CliOutcome::Interrupted,
+        () if !merged.finds.is_empty() => CliOutcome::Negative,
+        () if !merged.missing.is_empty() => CliOutcome::LimitReached,
+        () => CliOutcome::Success,
     })
 }
 
 type File = (PathBuf, Shard);
 
 /// Reads all shards in the folders. Fails with a list of every file that is damaged or has other settings.
-fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
+fn read(folders: &[PathBuf]) -> Result<Vec<File>, CliError> {
     let (mut files, mut wrong): (Vec<File>, Vec<String>) = Default::default();
     for folder in folders {
-        let entries = fs::read_dir(folder).map_err(|why| about(folder, format!("can't be read ({why}).")))?;
+        let entries =
+            fs::read_dir(folder).map_err(|why| file_error(folder, format!("can't be read ({why}).")))?;
         let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
         let is_shard = |path: &PathBuf| {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -148,13 +151,16 @@ fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
         };
         let paths: BTreeSet<PathBuf> = paths.filter(is_shard).collect();
         if paths.is_empty() {
-            return Err(about(folder, "there is no shard in it. `wavetank fuzz --out-dir` writes them."));
+            return Err(file_error(
+                folder,
+                "there is no shard in it. `wavetank fuzz --out-dir` writes them.",
+            ));
         }
 
         for path in paths {
             match Shard::read(&path) {
                 Ok(shard) => files.extend(shard.map(|shard| (path, shard))),
-                Err(Fail::Sentence(why)) => wrong.push(why),
+                Err(CliError::Message(why)) => wrong.push(why),
                 Err(why) => return Err(why),
             }
         }
@@ -167,19 +173,19 @@ fn read(folders: &[PathBuf]) -> Result<Vec<File>, Fail> {
         };
         wrong.extend(files.iter().filter_map(other));
     }
-    if wrong.is_empty() { Ok(files) } else { Err(Fail::Sentence(wrong.join("\n"))) }
+    if wrong.is_empty() { Ok(files) } else { Err(CliError::Message(wrong.join("\n"))) }
 }
 
 /// Sorts shards by seed, and drops those that another shard covers. Also returns how many were dropped. A
 /// partial overlap is an error.
-fn distinct(mut files: Vec<File>) -> Result<(Vec<File>, usize), Fail> {
+fn distinct(mut files: Vec<File>) -> Result<(Vec<File>, usize), CliError> {
     files.sort_by_key(|(_, shard)| (shard.from, Reverse(shard.next())));
     let (mut distinct, mut repeated): (Vec<File>, usize) = Default::default();
     for (path, shard) in files {
         match distinct.last() {
             Some((_, last)) if shard.next() <= last.next() => repeated += usize::from(shard.sums.runs > 0),
             Some((other, last)) if shard.from.0 < last.next() => {
-                return Err(Fail::Sentence(format!(
+                return Err(CliError::Message(format!(
                     "{} and {} have both run the seeds {}..{}, and others of their own, so they can't be added up. \
                      Remove one of them.",
                     other.display(),
@@ -237,10 +243,10 @@ fn gaps(seeds: Range<u64>, files: &[File]) -> Vec<Range<u64>> {
 }
 
 /// Shrinks the recording of each finding, keeping its kind of violation.
-fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
+fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, CliError> {
     interrupt::heeded();
     let large = finds.clone();
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let mut trouble = None;
     let one = |number: u64| {
         let Find { what: What::Violation(like), recording: Some(recording), .. } = &large[number as usize]
@@ -263,9 +269,9 @@ fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
 
     match trouble {
         Some((seed, NotShrunk::Recording(why))) => {
-            Err(Fail::Sentence(format!("seed {seed}: {}", told(&why))))
+            Err(CliError::Message(format!("seed {seed}: {}", describe_recording_error(&why))))
         }
-        Some((seed, why)) => Err(Fail::Sentence(format!(
+        Some((seed, why)) => Err(CliError::Message(format!(
             "seed {seed}: the recording does not show what was found ({why}). This is a bug in wavetank."
         ))),
         None => Ok(finds),
@@ -273,7 +279,7 @@ fn small(mut finds: Vec<Find>, replays: u32) -> Result<Vec<Find>, Fail> {
 }
 
 /// Writes a finding's run, if it has one, into `folder`, and returns its summary.
-fn show(find: Find, folder: &Path) -> Result<Shown, Fail> {
+fn show(find: Find, folder: &Path) -> Result<Shown, CliError> {
     let Find { what, runs, seed, recording, failure, run } = find;
     let written = match (&what, &recording) {
         (What::Violation(like), Some(recording)) => Some(save(like, recording, folder)?),
@@ -294,19 +300,19 @@ fn show(find: Find, folder: &Path) -> Result<Shown, Fail> {
 }
 
 /// Writes a run as a document for the page, named after its violation.
-fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<PathBuf, Fail> {
-    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<PathBuf, CliError> {
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
     let [property, rule, kinds] = words(like);
     let path =
         folder.join(format!("{}-{rule}-{}.wavetank.json", like.property.word(), kinds.replace(", ", "-")));
-    let document = Document::with_digests(recording).map_err(|why| about(&path, why))?;
+    let document = Document::with_digests(recording).map_err(|why| file_error(&path, why))?;
     let document = Document { name: format!("{property} ({rule})"), ..document };
     write(&path, &document.to_json())?;
     Ok(path)
 }
 
-fn save_guest(check: &str, run: &Document, folder: &Path) -> Result<PathBuf, Fail> {
-    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+fn save_guest(check: &str, run: &Document, folder: &Path) -> Result<PathBuf, CliError> {
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
     // The name comes from a file, and must not lead out of the folder.
     let name: String = check.chars().filter(char::is_ascii_alphanumeric).collect();
     let path = folder.join(format!("{name}.wavetank.json"));
@@ -381,10 +387,10 @@ impl Shown {
         let [violated, rule, kinds] = match &self.what {
             What::Violation(like) => words(like),
             What::Guest(check) => ["your server".into(), check.clone(), String::new()],
-            What::Unfinished(Unfinished::Panic(place)) => {
+            What::Unfinished(AbortReason::Panic(place)) => {
                 [format!("panic at {place}"), String::new(), String::new()]
             }
-            What::Unfinished(Unfinished::TimeLimit) => {
+            What::Unfinished(AbortReason::TimeLimit) => {
                 ["over the time limit".into(), String::new(), String::new()]
             }
         };

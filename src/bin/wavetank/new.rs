@@ -1,12 +1,12 @@
 //! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
 
-use crate::output::{CameOut, End, about, not_written, report, write};
+use crate::output::{CliOutcome, CliResult, file_error, report, write, write_error};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::path::PathBuf;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct NewArgs {
     /// The language of your server
     language: Language,
     /// Where to put the two files
@@ -22,17 +22,17 @@ enum Language {
     Javascript,
 }
 
-pub fn new(Arguments { language, folder }: &Arguments) -> CameOut {
+pub fn new(NewArgs { language, folder }: &NewArgs) -> CliResult {
     let (files, interpreter) = match language {
         Language::Python => (wavetank_guest::PYTHON, if cfg!(windows) { "python" } else { "python3" }),
         Language::Javascript => (wavetank_guest::JAVASCRIPT, "node"),
     };
     let [starter, kit] = files.map(|(name, _)| folder.join(name));
     if let Some(taken) = [&starter, &kit].into_iter().find(|path| path.symlink_metadata().is_ok()) {
-        return Err(about(taken, "exists already, so nothing was written. Choose another folder."));
+        return Err(file_error(taken, "exists already, so nothing was written. Choose another folder."));
     }
 
-    fs::create_dir_all(folder).map_err(|why| not_written(folder, &why))?;
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
     files.iter().try_for_each(|(name, text)| write(&folder.join(name), text))?;
 
     let [starter, kit] =
@@ -42,5 +42,5 @@ pub fn new(Arguments { language, folder }: &Arguments) -> CameOut {
          Write the RequestVote handler first, then run:\n\n  wavetank test -- {interpreter} {}\n",
         crate::test::quoted(&starter)
     ))?;
-    Ok(End::Held)
+    Ok(CliOutcome::Success)
 }

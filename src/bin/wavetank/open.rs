@@ -4,7 +4,7 @@
 use crate::input::{files_in, pieces};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, complain, json_line, report};
+use crate::output::{CliError, CliOutcome, CliResult, ProgressLine, complain, file_error, json_line, report};
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ use wavetank::import::{
 };
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct OpenArgs {
     /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. `wavetank help foreign-files` lists the kinds
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
@@ -38,42 +38,44 @@ pub struct Arguments {
 /// How many key events are printed from the start, and from the end, without `--all`.
 const TOLD: usize = 30;
 
-pub fn open(arguments: &Arguments) -> CameOut {
+pub fn open(arguments: &OpenArgs) -> CliResult {
     interrupt::heeded();
     let (readings, all_read) = read_all(&arguments.files)?;
     let accounts = together(readings);
     if let Some(why) = nothing_read(&accounts) {
-        return Err(Fail::Sentence(why.into()));
+        return Err(CliError::Message(why.into()));
     }
 
     let opened = accounts.into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
     let opened = opened.collect::<Result<Vec<_>, _>>()?;
     report(&if arguments.json { json(&opened) } else { told(&opened, arguments.all) })?;
     if !all_read {
-        return Err(Fail::Sentence("not all files could be read, so the verdicts are incomplete.".into()));
+        return Err(CliError::Message("not all files could be read, so the verdicts are incomplete.".into()));
     }
 
     let sought = || opened.iter().filter_map(|opened| opened.goal.as_ref());
     let limit = opened.iter().find_map(|opened| opened.account.limit());
     limit.iter().for_each(|limit| complain(&format!("the verdicts are incomplete: {limit}.")));
     Ok(match arguments.goal {
-        Some(_) if sought().any(|sought| sought.fact.is_some()) => End::Held,
-        Some(_) if limit.is_some() || sought().any(|sought| sought.undecided > 0) => End::Bound,
-        None if !opened.iter().any(Opened::is_faulty) => limit.map_or(End::Held, |_| End::Bound),
-        _ => End::Not,
+        Some(_) if sought().any(|sought| sought.fact.is_some()) => CliOutcome::Success,
+        Some(_) if limit.is_some() || sought().any(|sought| sought.undecided > 0) => CliOutcome::LimitReached,
+        None if !opened.iter().any(Opened::is_faulty) => {
+            limit.map_or(CliOutcome::Success, |_| CliOutcome::LimitReached)
+        }
+        _ => CliOutcome::Negative,
     })
 }
 
 /// Reads files and folders. The flag is `false` if a file named directly was unreadable; unreadable files in
 /// a folder only cause a warning.
-fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), Fail> {
+fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), CliError> {
     let (mut readings, mut all_read) = (Vec::new(), true);
     for path in paths {
         let is_folder = path.is_dir();
         for file in if is_folder { files_in(path)? } else { vec![path.clone()] } {
             match read(&file) {
                 Ok(reading) => readings.push(reading),
-                Err(Fail::Sentence(why)) if is_folder || paths.len() > 1 => {
+                Err(CliError::Message(why)) if is_folder || paths.len() > 1 => {
                     complain(&format!("left out {why}"));
                     all_read &= is_folder;
                 }
@@ -85,22 +87,22 @@ fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), Fail> {
 }
 
 /// Reads a file in pieces: some logs are larger than the memory.
-fn read(path: &Path) -> Result<Reading, Fail> {
+fn read(path: &Path) -> Result<Reading, CliError> {
     let mut intake = Intake::new(&name(path));
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let mut read = 0_u64;
     pieces(path, |piece| {
         if interrupt::asked() {
-            return Err(Fail::Interrupted(format!(
+            return Err(CliError::Interrupted(format!(
                 "{}: stopped by Ctrl-C before the end of the file.",
                 path.display()
             )));
         }
         read += piece.len() as u64;
         progress.show(|| format!("{}: {} MB read", path.display(), read / 1_000_000));
-        intake.take(piece).map_err(|why| about(path, why))
+        intake.take(piece).map_err(|why| file_error(path, why))
     })?;
-    intake.finish().map_err(|why| about(path, why))
+    intake.finish().map_err(|why| file_error(path, why))
 }
 
 /// Returns the whole path as the file's name, since servers' files often differ only in their folders.
@@ -122,10 +124,10 @@ struct Opened {
 }
 
 impl Opened {
-    fn of(account: Account, goal: Option<&Goal>) -> Result<Opened, Fail> {
+    fn of(account: Account, goal: Option<&Goal>) -> Result<Opened, CliError> {
         let (standings, leaders, judgements) = (standings(&account), account.leaders(), judge(&account));
         let goal = goal.map(|goal| seek(&account, &judgements, goal)).transpose();
-        let goal = goal.map_err(|why| Fail::Sentence(format!("{}: {why}", title(&account))))?;
+        let goal = goal.map_err(|why| CliError::Message(format!("{}: {why}", title(&account))))?;
         Ok(Opened { account, standings, leaders, judgements, goal })
     }
 

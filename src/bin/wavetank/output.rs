@@ -13,53 +13,53 @@ use wavetank::timeline::{Document, Recording};
 
 /// Why a command failed.
 #[derive(Debug)]
-pub enum Fail {
+pub enum CliError {
     /// The reader closed standard output, as `head` does.
-    Closed,
+    PipeClosed,
     /// Ctrl-C stopped the command before it had a result. Holds the message to print.
     Interrupted(String),
     /// A message that says what was wrong, where, and what to do.
-    Sentence(String),
+    Message(String),
 }
 
 /// The outcome of a command that did not fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum CliOutcome {
     /// All properties held, or the request was found or done.
-    Held,
+    Success,
     /// A property was violated, or an exhaustive search found nothing.
-    Not,
+    Negative,
     /// A limit was reached before the answer was known.
-    Bound,
+    LimitReached,
     /// Ctrl-C was pressed before the answer was known.
     Interrupted,
 }
 
-impl End {
+impl CliOutcome {
     pub fn code(self) -> u8 {
         match self {
-            End::Held => 0,
-            End::Not => 1,
-            End::Bound => 3,
-            End::Interrupted => interrupt::CODE,
+            CliOutcome::Success => 0,
+            CliOutcome::Negative => 1,
+            CliOutcome::LimitReached => 3,
+            CliOutcome::Interrupted => interrupt::CODE,
         }
     }
 }
 
-pub type CameOut = Result<End, Fail>;
+pub type CliResult = Result<CliOutcome, CliError>;
 
 /// Returns an error whose message begins with the file's path.
-pub fn about(path: &Path, what: impl std::fmt::Display) -> Fail {
-    Fail::Sentence(format!("{}: {what}", path.display()))
+pub fn file_error(path: &Path, what: impl std::fmt::Display) -> CliError {
+    CliError::Message(format!("{}: {what}", path.display()))
 }
 
 /// Turns a failed write into an error with advice.
-pub fn not_written(path: &Path, why: &io::Error) -> Fail {
+pub fn write_error(path: &Path, why: &io::Error) -> CliError {
     if why.kind() == io::ErrorKind::BrokenPipe {
-        return Fail::Closed;
+        return CliError::PipeClosed;
     }
     if let Some(stopped) = why.get_ref().and_then(|inner| inner.downcast_ref::<Stopped>()) {
-        return Fail::Interrupted(format!("{stopped} before the end of the run."));
+        return CliError::Interrupted(format!("{stopped} before the end of the run."));
     }
 
     let advice = match why.kind() {
@@ -69,7 +69,7 @@ pub fn not_written(path: &Path, why: &io::Error) -> Fail {
         io::ErrorKind::NotFound => "Choose another path, in a folder that exists",
         _ => "Choose another path",
     };
-    about(path, format!("can't be written ({why}). {advice}."))
+    file_error(path, format!("can't be written ({why}). {advice}."))
 }
 
 /// Escapes control characters other than line breaks and tabs, since the text may quote a file. JSON keeps
@@ -87,16 +87,16 @@ pub fn json_line(result: &impl Serialize) -> String {
 }
 
 /// Prints a text that ends with its last line.
-pub fn say(text: &str) -> Result<(), Fail> {
+pub fn say(text: &str) -> Result<(), CliError> {
     let mut out = io::stdout().lock();
     let written = out.write_all(for_terminal(text).as_bytes()).and_then(|()| out.flush());
-    written.map_err(|why| not_written(Path::new("standard output"), &why))
+    written.map_err(|why| write_error(Path::new("standard output"), &why))
 }
 
 /// Prints what a command has come to. The result stands, whether or not anybody reads it.
-pub fn report(text: &str) -> Result<(), Fail> {
+pub fn report(text: &str) -> Result<(), CliError> {
     match say(text) {
-        Err(Fail::Closed) => Ok(()),
+        Err(CliError::PipeClosed) => Ok(()),
         done => done,
     }
 }
@@ -107,7 +107,7 @@ pub fn complain(sentence: &str) {
 }
 
 /// Prints what a command has come to. Where something else goes to standard output, on standard error.
-pub fn say_beside(words: &str, out: Option<&Path>) -> Result<(), Fail> {
+pub fn say_beside(words: &str, out: Option<&Path>) -> Result<(), CliError> {
     if !out.is_some_and(is_standard) {
         return report(words);
     }
@@ -125,14 +125,19 @@ pub struct Saving {
 
 impl Saving {
     /// Prints the report, and writes the recording to `out` if there are both.
-    pub fn deliver(self, words: &str, recording: Option<&Recording>, out: Option<&Path>) -> Result<(), Fail> {
+    pub fn deliver(
+        self,
+        words: &str,
+        recording: Option<&Recording>,
+        out: Option<&Path>,
+    ) -> Result<(), CliError> {
         say_beside(words, out)?;
         out.zip(recording).map_or(Ok(()), |(path, recording)| self.save(recording, path))
     }
 
-    pub fn save(self, recording: &Recording, path: &Path) -> Result<(), Fail> {
+    pub fn save(self, recording: &Recording, path: &Path) -> Result<(), CliError> {
         let text = match self.digests {
-            true => Document::with_digests(recording).map_err(|why| about(path, why))?.to_json(),
+            true => Document::with_digests(recording).map_err(|why| file_error(path, why))?.to_json(),
             false => recording.to_json(),
         };
         if is_standard(path) { report(&(text + "\n")) } else { write(path, &text) }
@@ -140,13 +145,13 @@ impl Saving {
 }
 
 /// Writes a text there.
-pub fn write(path: &Path, text: &str) -> Result<(), Fail> {
+pub fn write(path: &Path, text: &str) -> Result<(), CliError> {
     write_bytes(path, text.as_bytes())
 }
 
 /// Writes bytes there.
-pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), Fail> {
-    let mut sink = Sink::open(path)?;
+pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), CliError> {
+    let mut sink = OutputWriter::open(path)?;
     let written = sink.out.write_all(bytes);
     written.map_err(|why| sink.trouble(&why)).and_then(|()| sink.finish())
 }
@@ -166,7 +171,7 @@ pub fn is_standard(path: &Path) -> bool {
 ///
 /// **A file is written completely or not at all**: the data goes to a temporary file in the same folder,
 /// which replaces the old file at the end.
-pub struct Sink {
+pub struct OutputWriter {
     path: PathBuf,
     out: BufWriter<Out>,
 }
@@ -194,34 +199,34 @@ impl Write for Out {
     }
 }
 
-impl Sink {
+impl OutputWriter {
     /// Writes to a file, but not over the one that is read; or to standard output.
-    pub fn create(path: Option<&Path>, input: &Path) -> Result<Sink, Fail> {
+    pub fn create(path: Option<&Path>, input: &Path) -> Result<OutputWriter, CliError> {
         let Some(path) = path.filter(|path| !is_standard(path)) else {
             let out = BufWriter::new(Out::Direct(Box::new(io::stdout())));
-            return Ok(Sink { path: "standard output".into(), out });
+            return Ok(OutputWriter { path: "standard output".into(), out });
         };
         not_over(path, input)?;
-        Sink::open(path)
+        OutputWriter::open(path)
     }
 
-    fn open(path: &Path) -> Result<Sink, Fail> {
+    fn open(path: &Path) -> Result<OutputWriter, CliError> {
         // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
         interrupt::heeded();
-        let out = Out::open(path).map_err(|why| not_written(path, &why))?;
-        Ok(Sink { path: path.into(), out: BufWriter::new(out) })
+        let out = Out::open(path).map_err(|why| write_error(path, &why))?;
+        Ok(OutputWriter { path: path.into(), out: BufWriter::new(out) })
     }
 
     /// Turns a failed write into an error that names this file.
-    pub fn trouble(&self, why: &io::Error) -> Fail {
-        not_written(&self.path, why)
+    pub fn trouble(&self, why: &io::Error) -> CliError {
+        write_error(&self.path, why)
     }
 
     /// Flushes the data, and replaces the old file.
-    pub fn finish(self) -> Result<(), Fail> {
-        let Sink { path, out } = self;
+    pub fn finish(self) -> Result<(), CliError> {
+        let OutputWriter { path, out } = self;
         let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(Out::finish);
-        written.map_err(|why| not_written(&path, &why))
+        written.map_err(|why| write_error(&path, &why))
     }
 }
 
@@ -288,7 +293,7 @@ fn led_to(path: &Path) -> io::Result<PathBuf> {
     Err(io::Error::other("too many symbolic links"))
 }
 
-impl Write for &mut Sink {
+impl Write for &mut OutputWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.out.write(bytes)
     }
@@ -299,17 +304,17 @@ impl Write for &mut Sink {
 }
 
 /// What is read is not written over.
-pub fn not_over(path: &Path, input: &Path) -> Result<(), Fail> {
+pub fn not_over(path: &Path, input: &Path) -> Result<(), CliError> {
     match (path.canonicalize(), input.canonicalize()) {
         (Ok(one), Ok(other)) if one == other => {
-            Err(about(path, "this is the input file. Choose another path for the output."))
+            Err(file_error(path, "this is the input file. Choose another path for the output."))
         }
         _ => Ok(()),
     }
 }
 
 /// How far it is, on a terminal; in a pipe it is quiet.
-pub struct Progress {
+pub struct ProgressLine {
     shown: Option<Instant>,
     terminal: bool,
 }
@@ -317,9 +322,9 @@ pub struct Progress {
 /// How often a line is shown anew.
 const EVERY: Duration = Duration::from_millis(200);
 
-impl Progress {
-    pub fn new() -> Progress {
-        Progress { shown: None, terminal: io::stderr().is_terminal() }
+impl ProgressLine {
+    pub fn new() -> ProgressLine {
+        ProgressLine { shown: None, terminal: io::stderr().is_terminal() }
     }
 
     /// Shows a line in the place of the one before, if it is time to.
@@ -332,7 +337,7 @@ impl Progress {
     }
 }
 
-impl Drop for Progress {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         if self.terminal && self.shown.is_some() {
             let _ = write!(io::stderr(), "\r\x1b[K");

@@ -5,7 +5,7 @@
 
 use crate::input::length;
 use crate::interrupt;
-use crate::output::{CameOut, End, Fail, Progress, about, report};
+use crate::output::{CliError, CliOutcome, CliResult, ProgressLine, file_error, report};
 use clap::Args;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ use wavetank::learn::broken;
 use wavetank::raft::Rule;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct PowerArgs {
     /// Which faults occur: figure2 or all
     #[arg(long, default_value = "all", value_parser = ["figure2", "all"])]
     plan: String,
@@ -53,12 +53,12 @@ struct First {
     seed: String,
 }
 
-pub fn power(arguments: &Arguments) -> CameOut {
+pub fn power(arguments: &PowerArgs) -> CliResult {
     interrupt::heeded();
     let program = match &arguments.program {
         Some(program) => program.clone(),
         None => std::env::current_exe().map_err(|why| {
-            Fail::Sentence(format!("this program can't find itself ({why}). Use --program."))
+            CliError::Message(format!("this program can't find itself ({why}). Use --program."))
         })?,
     };
 
@@ -66,7 +66,7 @@ pub fn power(arguments: &Arguments) -> CameOut {
     let every: Vec<Rule> = Rule::ALL.iter().copied().filter(needed).collect();
     let rules = if arguments.rule.is_empty() { &every } else { &arguments.rule };
 
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let mut rows = Vec::new();
     for (done, &rule) in rules.iter().enumerate() {
         progress.show(|| format!("{done} of {} rules; now {rule}", rules.len()));
@@ -81,7 +81,7 @@ pub fn power(arguments: &Arguments) -> CameOut {
     if !rows.is_empty() {
         report(&table(&rows, arguments.budget))?;
     }
-    Ok(if interrupt::asked() { End::Interrupted } else { End::Held })
+    Ok(if interrupt::asked() { CliOutcome::Interrupted } else { CliOutcome::Success })
 }
 
 /// How quickly the fuzzer detects that one rule is off.
@@ -94,7 +94,7 @@ struct Found {
 
 /// Measures the detection time repeatedly, each time from the next unused seed. Times are capped at the
 /// budget.
-fn until_found(program: &Path, rule: Rule, arguments: &Arguments) -> Result<Found, Fail> {
+fn until_found(program: &Path, rule: Rule, arguments: &PowerArgs) -> Result<Found, CliError> {
     let (times, budget_us) = (usize::from(arguments.times), arguments.budget);
     let (mut waits, mut violated) = (Vec::new(), BTreeSet::new());
     let (mut seed, mut waited_us) = (0, 0);
@@ -105,13 +105,13 @@ fn until_found(program: &Path, rule: Rule, arguments: &Arguments) -> Result<Foun
 
     while !enough(&waits) && !interrupt::asked() {
         let seeds = (budget_us - waited_us).div_ceil(STORM_US + ENDING_US);
-        let hunted = hunt(program, rule, seed..seed + seeds, arguments)?;
-        waited_us += hunted.simulated_us;
-        let found = hunted.first.and_then(|first| first.seed.parse::<u64>().ok());
+        let result = hunt(program, rule, seed..seed + seeds, arguments)?;
+        waited_us += result.simulated_us;
+        let found = result.first.and_then(|first| first.seed.parse::<u64>().ok());
         seed = found.map_or(seed + seeds, |found| found + 1);
 
         let shows = |property: &Property| found.is_some() && shows_missing(rule, *property);
-        let shown: Vec<Property> = hunted.violations.into_keys().filter(shows).collect();
+        let shown: Vec<Property> = result.violations.into_keys().filter(shows).collect();
         if !shown.is_empty() || waited_us >= budget_us {
             violated.extend(shown);
             waits.push(waited_us.min(budget_us));
@@ -140,8 +140,8 @@ fn hunt(
     program: &Path,
     rule: Rule,
     seeds: std::ops::Range<u64>,
-    arguments: &Arguments,
-) -> Result<Hunted, Fail> {
+    arguments: &PowerArgs,
+) -> Result<Hunted, CliError> {
     let mut fuzz = Command::new(program);
     fuzz.args(["fuzz", "--json", "--plan", &arguments.plan, "--off", rule.name()]);
     fuzz.arg("--seeds").arg(format!("{}..{}", seeds.start, seeds.end));
@@ -150,10 +150,10 @@ fn hunt(
     }
 
     let output = fuzz.stdin(Stdio::null()).output();
-    let output = output.map_err(|why| about(program, format!("can't be run ({why}).")))?;
+    let output = output.map_err(|why| file_error(program, format!("can't be run ({why}).")))?;
     serde_json::from_slice(&output.stdout).map_err(|_| {
-        let said = String::from_utf8_lossy(&output.stderr);
-        about(program, format!("its `fuzz` gave no result. It said: {}", said.trim()))
+        let output = String::from_utf8_lossy(&output.stderr);
+        file_error(program, format!("its `fuzz` gave no result. It said: {}", output.trim()))
     })
 }
 

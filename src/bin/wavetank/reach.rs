@@ -1,7 +1,7 @@
 //! `wavetank reach`: is there a run that leads to this state?
 
 use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, name, size};
-use crate::output::{CameOut, End, Fail, Saving, complain, json_line};
+use crate::output::{CliError, CliOutcome, CliResult, Saving, complain, json_line};
 use crate::search::tell;
 use crate::states::unreachable;
 use clap::Args;
@@ -15,7 +15,7 @@ use wavetank::sim::notation::{Pattern, Shorthand};
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct ReachArgs {
     /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen
     #[arg(value_name = "STATE")]
     state: String,
@@ -37,8 +37,8 @@ pub struct Arguments {
     saving: Saving,
 }
 
-pub fn reach(arguments: &Arguments) -> CameOut {
-    let wrong = |why: String| Fail::Sentence(format!("the state: {why}."));
+pub fn reach(arguments: &ReachArgs) -> CliResult {
+    let wrong = |why: String| CliError::Message(format!("the state: {why}."));
     let mut pattern = Pattern::parse(&arguments.state).map_err(wrong)?;
     let rules = arguments.limits.rules();
     if let Some(size) = arguments.servers {
@@ -52,7 +52,7 @@ pub fn reach(arguments: &Arguments) -> CameOut {
     let known = explore::answer(&pattern);
     if !known.objections.is_empty() && rules == Rules::ALL_ON {
         answer(arguments, &known, &format!("Unreachable: {}\n", unreachable(&known.objections)), None, None)?;
-        return Ok(End::Not);
+        return Ok(CliOutcome::Negative);
     }
     if !known.objections.is_empty() && !arguments.json {
         complain(&unreachable(&known.objections));
@@ -62,14 +62,14 @@ pub fn reach(arguments: &Arguments) -> CameOut {
     let may_construct =
         !arguments.shortest && rules == Rules::ALL_ON && arguments.limits.grain() == Grain::Gesture;
     if let Some(steps) = known.steps.as_ref().filter(|_| may_construct) {
-        let said = match steps.len() + crashes {
+        let output = match steps.len() + crashes {
             0 => "This is the state of servers that have never run.\n".into(),
             all => format!(
                 "Reached in {}. There may be a shorter run (--shortest).\n",
                 count(all as u64, "step")
             ),
         };
-        return found(arguments, &known, (Grain::Gesture, steps, None), said);
+        return found(arguments, &known, (Grain::Gesture, steps, None), output);
     }
 
     let within = within(arguments, &known.state).map_err(wrong)?;
@@ -84,13 +84,13 @@ pub fn reach(arguments: &Arguments) -> CameOut {
         answer(arguments, &known, &not_found(&within, &looked), None, Some(looked.ended))?;
         return Ok(end(looked.ended));
     };
-    let said =
+    let output =
         format!("Found in {} ({}).\n", count((steps.len() + crashes) as u64, "step"), explored(&looked));
-    found(arguments, &known, (within.grain, steps, Some(looked.ended)), said)
+    found(arguments, &known, (within.grain, steps, Some(looked.ended)), output)
 }
 
 /// Configures the search for the state. Fails if the state itself exceeds the limits.
-fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String> {
+fn within(arguments: &ReachArgs, states: &[Shorthand]) -> Result<Search, String> {
     let (term, log) = extent(states);
     if term.max(log) > HIGHEST {
         return Err(format!(
@@ -113,17 +113,17 @@ fn within(arguments: &Arguments, states: &[Shorthand]) -> Result<Search, String>
 
 /// Replays the steps that were found, prints them, and writes the recording to `--out`.
 fn found(
-    arguments: &Arguments,
+    arguments: &ReachArgs,
     known: &Answer,
     (grain, steps, ended): (Grain, &[Gesture], Option<Ended>),
-    mut said: String,
-) -> CameOut {
+    mut output: String,
+) -> CliResult {
     let states = &known.state;
     let start = fresh(states.len() as u8, arguments.limits.rules());
-    let start = start.map_err(|why| Fail::Sentence(why.to_string()))?;
-    let recording = tell(start, states, grain, steps, &mut said)?.recording();
-    answer(arguments, known, &said, Some(&recording), ended)?;
-    Ok(End::Held)
+    let start = start.map_err(|why| CliError::Message(why.to_string()))?;
+    let recording = tell(start, states, grain, steps, &mut output)?.recording();
+    answer(arguments, known, &output, Some(&recording), ended)?;
+    Ok(CliOutcome::Success)
 }
 
 /// The output of `reach --json`.
@@ -144,12 +144,12 @@ struct Line<'a> {
 
 /// Prints the result as text or JSON, and writes the recording to `--out`.
 fn answer(
-    arguments: &Arguments,
+    arguments: &ReachArgs,
     known: &Answer,
     words: &str,
     recording: Option<&Recording>,
     ended: Option<Ended>,
-) -> Result<(), Fail> {
+) -> Result<(), CliError> {
     let found = recording.is_some();
     // The values chosen for omitted fields go between the verdict's line and the steps.
     let (verdict, steps) =

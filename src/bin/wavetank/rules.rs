@@ -1,9 +1,9 @@
 //! `wavetank rules`: the rules that can be switched off.
 
-use crate::output::{CameOut, End, report};
+use crate::output::{CliOutcome, CliResult, report};
 use wavetank::raft::Rule;
 
-pub fn rules() -> CameOut {
+pub fn rules() -> CliResult {
     let widest = |of: fn(&Rule) -> &'static str| {
         Rule::ALL.iter().map(|rule| of(rule).chars().count()).max().unwrap_or(0)
     };
@@ -11,5 +11,5 @@ pub fn rules() -> CameOut {
     let line =
         |rule: &Rule| format!("{:names$}  {:sections$}  {}\n", rule.name(), rule.section(), rule.title());
     report(&Rule::ALL.iter().map(line).collect::<String>())?;
-    Ok(End::Held)
+    Ok(CliOutcome::Success)
 }

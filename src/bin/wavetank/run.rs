@@ -1,9 +1,11 @@
 //! `wavetank run`: replays a recording, and reports leaders, commits and violations.
 
-use crate::input::{Source, told as in_terminal};
+use crate::input::{Source, describe_recording_error};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Progress, Sink, about, json_line, not_written, say_beside};
+use crate::output::{
+    CliOutcome, CliResult, OutputWriter, ProgressLine, file_error, json_line, say_beside, write_error,
+};
 use crate::states::against_start;
 use clap::Args;
 use serde::Serialize;
@@ -21,7 +23,7 @@ use wavetank::sim::{Event, World};
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct RunArgs {
     #[command(flatten)]
     source: Source,
     /// Write the trace to this file, one line of JSON per event
@@ -38,19 +40,20 @@ pub struct Arguments {
 /// How many terms are listed with their leaders.
 const TERMS_MAX: usize = 12;
 
-pub fn run(arguments: &Arguments) -> CameOut {
+pub fn run(arguments: &RunArgs) -> CliResult {
     let file = &arguments.source.file;
     let recording = arguments.source.recording()?;
-    let mut sink = arguments.trace.as_deref().map(|path| Sink::create(Some(path), file)).transpose()?;
+    let mut sink =
+        arguments.trace.as_deref().map(|path| OutputWriter::create(Some(path), file)).transpose()?;
 
-    let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: Progress::new() };
+    let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     let mut listeners = (sink.as_mut().map(Trace::new), witness);
     let told = tell(&recording, &mut listeners);
     let Witness { seen, .. } = listeners.1;
     let told = told.map_err(|why| match (why, &sink) {
-        (TellError::Recording(why), _) => about(file, in_terminal(&why)),
+        (TellError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
         (TellError::Listener(why), Some(sink)) => sink.trouble(&why),
-        (TellError::Listener(why), None) => not_written(file, &why),
+        (TellError::Listener(why), None) => write_error(file, &why),
     })?;
     if let Some(sink) = sink {
         sink.finish()?;
@@ -59,7 +62,7 @@ pub fn run(arguments: &Arguments) -> CameOut {
     let words =
         if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
     say_beside(&words, arguments.trace.as_deref())?;
-    Ok(if told.checker.violations().is_empty() { End::Held } else { End::Not })
+    Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 /// Describes the events behind each violation during a replay, while they are still in the trace.
@@ -67,7 +70,7 @@ struct Witness {
     end_us: u64,
     /// For each violation, one sentence for each event that caused it.
     seen: Vec<Vec<String>>,
-    progress: Progress,
+    progress: ProgressLine,
 }
 
 impl Listener for Witness {
@@ -102,7 +105,8 @@ fn made_so_by(violation: &Violation, moment: Moment) -> Vec<String> {
 
 /// Replays a recording, and returns each violation with descriptions of the events that caused it.
 pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
-    let mut witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: Progress::new() };
+    let mut witness =
+        Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
     let told = tell(recording, &mut witness);
     let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());

@@ -1,8 +1,8 @@
 //! `wavetank search`: finds the shortest run that reaches a goal.
 
-use crate::input::{recording, told};
+use crate::input::{describe_recording_error, recording};
 use crate::limits::{HIGHEST, Limits, bounds, count, end, explored, flags, look, name, size};
-use crate::output::{CameOut, Fail, Saving, about, json_line};
+use crate::output::{CliError, CliResult, Saving, file_error, json_line};
 use crate::run::{Broken, violations};
 use crate::states::warn;
 use clap::Args;
@@ -17,7 +17,7 @@ use wavetank::sim::notation::Shorthand;
 use wavetank::timeline::{Recording, Run, Start};
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct SearchArgs {
     /// The goal, such as 'leaders >= 2' or 'violated(ElectionSafety)'; see `wavetank help goals`
     #[arg(long, value_name = "EXPR")]
     goal: Goal,
@@ -42,7 +42,7 @@ pub struct Arguments {
     json: bool,
 }
 
-pub fn search_for(arguments: &Arguments) -> CameOut {
+pub fn search_for(arguments: &SearchArgs) -> CliResult {
     let start = start(arguments)?;
     let within = within(arguments, &start)?;
     let found = look(&within);
@@ -92,34 +92,38 @@ struct Line<'a> {
 }
 
 /// Returns the run that the search starts from: that of `--from` or `--state`, or a fresh cluster.
-fn start(arguments: &Arguments) -> Result<Run, Fail> {
+fn start(arguments: &SearchArgs) -> Result<Run, CliError> {
     let off = arguments.limits.rules();
     match (&arguments.from, &arguments.state) {
         (Some(path), _) => {
-            let run = Run::replay(&recording(path)?).map_err(|why| about(path, told(&why)))?;
+            let run = Run::replay(&recording(path)?)
+                .map_err(|why| file_error(path, describe_recording_error(&why)))?;
             warn(&path.display().to_string(), run.start());
-            at_rest(&run).map_err(|why| about(path, why))
+            at_rest(&run).map_err(|why| file_error(path, why))
         }
         (None, Some(state)) => {
             let setup = Setup { rules_off: off, ..Setup::new(1, 1) };
             let run = Run::from_start(&setup, Start::State(wavetank::sim::notation::start_text(state)));
-            let run = run.map_err(|why| Fail::Sentence(format!("--state: {}", told(&why))))?;
+            let run =
+                run.map_err(|why| CliError::Message(format!("--state: {}", describe_recording_error(&why))))?;
             warn("--state", run.start());
-            at_rest(&run).map_err(Fail::Sentence)
+            at_rest(&run).map_err(CliError::Message)
         }
-        (None, None) => fresh(arguments.servers, off).map_err(|why| Fail::Sentence(told(&why))),
+        (None, None) => {
+            fresh(arguments.servers, off).map_err(|why| CliError::Message(describe_recording_error(&why)))
+        }
     }
 }
 
 /// Builds the search's configuration from the arguments and the start state.
-fn within(arguments: &Arguments, start: &Run) -> Result<Search, Fail> {
+fn within(arguments: &SearchArgs, start: &Run) -> Result<Search, CliError> {
     let grain = arguments.limits.grain();
     let servers = start.world().servers();
     let leaders = start.checker().leaders().map(|(term, _)| term.0);
     let term = servers.iter().map(|server| server.node.term().0).chain(leaders).max().unwrap_or(0);
     let log = servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
     if term.max(log) > HIGHEST - 2 {
-        return Err(Fail::Sentence(format!(
+        return Err(CliError::Message(format!(
             "the start has term {term} and logs of {log} entries; a search can handle at most {}. Start earlier.",
             HIGHEST - 2
         )));
@@ -133,7 +137,7 @@ fn within(arguments: &Arguments, start: &Run) -> Result<Search, Fail> {
 
     let count = servers.len() as u8;
     let fits = arguments.goal.fits(count).and_then(|()| arguments.goal.fits_search());
-    fits.map_err(|why| Fail::Sentence(format!("--goal: {why}.")))?;
+    fits.map_err(|why| CliError::Message(format!("--goal: {why}.")))?;
     Ok(arguments.limits.apply(Search {
         from: Model::of(start.world(), start.checker()),
         rules: start.world().rules(),
@@ -150,7 +154,7 @@ pub fn tell(
     grain: Grain,
     steps: &[Gesture],
     text: &mut String,
-) -> Result<Run, Fail> {
+) -> Result<Run, CliError> {
     let mut told = start.world().events();
     let mut number = 0;
     let again = arrive(start, states, grain, steps, |run, step| {
@@ -158,15 +162,15 @@ pub fn tell(
         let _ = writeln!(text, "{number:>3}. {step}.");
         let scene = Scene::of(run);
         for event in run.events().iter().filter(|event| event.id.0 >= told) {
-            let said = sentence(event, scene);
-            if !matches!(said.kind, Kind::Network | Kind::Action | Kind::Disk) {
-                let _ = writeln!(text, "     {said}");
+            let output = sentence(event, scene);
+            if !matches!(output.kind, Kind::Network | Kind::Action | Kind::Disk) {
+                let _ = writeln!(text, "     {output}");
             }
         }
         told = run.world().events();
     });
     let run = again.map_err(|why| {
-        Fail::Sentence(format!(
+        CliError::Message(format!(
             "the run that was found can't be replayed ({why}). This is a bug in wavetank."
         ))
     })?;

@@ -4,8 +4,8 @@
 //! loses only the runs since its last save, and the next worker resumes where the file ends.
 
 use crate::input::text;
-use crate::output::{Fail, about, write};
-use crate::watchman::Unfinished;
+use crate::output::{CliError, file_error, write};
+use crate::watchdog::AbortReason;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ pub struct Shard {
     pub worked_ms: u64,
     pub sums: Sums,
     /// Seeds not yet counted in `sums` whose runs panicked or hung. They are not run again.
-    pub given_up: Vec<(Seed, Unfinished)>,
+    pub given_up: Vec<(Seed, AbortReason)>,
 }
 
 /// The settings and the build that, together with a seed, determine a run.
@@ -105,7 +105,7 @@ pub struct Find {
 pub enum What {
     Violation(Fingerprint),
     /// A run that panicked or hung.
-    Unfinished(Unfinished),
+    Unfinished(AbortReason),
     /// The name of a check that a user's server fails.
     Guest(String),
 }
@@ -130,14 +130,14 @@ impl Shard {
     }
 
     /// Reads a shard's file. `None` if the file does not exist.
-    pub fn read(path: &Path) -> Result<Option<Shard>, Fail> {
+    pub fn read(path: &Path) -> Result<Option<Shard>, CliError> {
         if !path.exists() {
             return Ok(None);
         }
 
         let text = text(path, BYTES_MAX)?;
         let broken = |why: String| {
-            about(
+            file_error(
                 path,
                 format!(
                     "not a whole shard of a campaign ({why}). Remove the file, and its seeds are run again."
@@ -149,7 +149,7 @@ impl Shard {
         let known = if header["recipe"]["guest"] == true { GUEST_VERSION } else { VERSION };
         match (header["format"].as_str(), header["version"].as_u64()) {
             (Some(FORMAT), Some(version)) if version > known.into() => {
-                return Err(about(
+                return Err(file_error(
                     path,
                     format!("written by a later wavetank (version {version}). Use that one."),
                 ));
@@ -167,9 +167,9 @@ impl Shard {
         Ok(Some(shard))
     }
 
-    pub fn save(&self, path: &Path) -> Result<(), Fail> {
-        let text =
-            serde_json::to_string(self).map_err(|why| about(path, format!("can't be written ({why}).")))?;
+    pub fn save(&self, path: &Path) -> Result<(), CliError> {
+        let text = serde_json::to_string(self)
+            .map_err(|why| file_error(path, format!("can't be written ({why}).")))?;
         write(path, &(text + "\n"))
     }
 
@@ -220,7 +220,7 @@ impl Sums {
     }
 
     /// Returns the totals of one run that panicked or hung.
-    pub fn lost(seed: u64, why: Unfinished) -> Sums {
+    pub fn lost(seed: u64, why: AbortReason) -> Sums {
         let find = Find {
             what: What::Unfinished(why),
             runs: 1,

@@ -1,7 +1,7 @@
 //! `wavetank sheet`: answers typical exam questions about a cluster's logs.
 
 use crate::input::text;
-use crate::output::{CameOut, End, Fail, json_line, report};
+use crate::output::{CliError, CliOutcome, CliResult, json_line, report};
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -13,7 +13,7 @@ use wavetank::sim::notation::Pattern;
 const STATE_MAX: u64 = 100_000;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct SheetArgs {
     /// The logs, such as 'S1:L4 1122224 / S2 1113 / S3 11222' (`wavetank help states`); `-` is standard input
     #[arg(value_name = "STATE")]
     state: String,
@@ -34,8 +34,8 @@ struct Line<'a> {
     sheet: &'a AnswerSheet,
 }
 
-pub fn sheet(arguments: &Arguments) -> CameOut {
-    let wrong = |why: String| Fail::Sentence(format!("the state: {why}."));
+pub fn sheet(arguments: &SheetArgs) -> CliResult {
+    let wrong = |why: String| CliError::Message(format!("the state: {why}."));
     let state =
         if arguments.state == "-" { text(Path::new("-"), STATE_MAX)? } else { arguments.state.clone() };
     let mut pattern = Pattern::parse_lenient(&state).map_err(wrong)?;
@@ -48,7 +48,7 @@ pub fn sheet(arguments: &Arguments) -> CameOut {
     let sheet = &AnswerSheet::of(&pattern);
     let line = Line { format: "wavetank-sheet", version: 1, state: &state, sheet };
     report(&if arguments.json { json_line(&line) } else { in_words(sheet) })?;
-    Ok(End::Held)
+    Ok(CliOutcome::Success)
 }
 
 fn in_words(sheet: &AnswerSheet) -> String {

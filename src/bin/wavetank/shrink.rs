@@ -1,9 +1,11 @@
 //! `wavetank shrink`: reduces a recording to a small one with the same violation or goal.
 
-use crate::input::{recording, told};
+use crate::input::{describe_recording_error, recording};
 use crate::interrupt;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, Saving, about, complain, json_line, not_over, report};
+use crate::output::{
+    CliError, CliOutcome, CliResult, ProgressLine, Saving, complain, file_error, json_line, not_over, report,
+};
 use crate::run::{Broken, broken, violations, witness};
 use clap::Args;
 use serde::Serialize;
@@ -15,7 +17,7 @@ use wavetank::i18n::Arg;
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct ShrinkArgs {
     /// The recording; `-` is standard input
     #[arg(value_name = "FILE")]
     file: PathBuf,
@@ -49,7 +51,7 @@ fn property(text: &str) -> Result<Property, String> {
     })
 }
 
-pub fn shrink_file(arguments: &Arguments) -> CameOut {
+pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let file = &arguments.file;
     let large = recording(file)?;
     if let Some(out) = &arguments.out {
@@ -62,7 +64,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
     };
 
     interrupt::heeded();
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     let shrunk = shrink(&large, &target, arguments.replays, |small, tried| {
         progress.show(|| format!("{tried} recordings tried; the smallest has {}", size(small)));
         !interrupt::asked()
@@ -71,23 +73,27 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
 
     let shrunk = match shrunk {
         Ok(shrunk) => shrunk,
-        Err(NotShrunk::Recording(why)) => return Err(about(file, told(&why))),
+        Err(NotShrunk::Recording(why)) => return Err(file_error(file, describe_recording_error(&why))),
         Err(NotShrunk::CalledOff) => {
-            return Err(Fail::Interrupted(
+            return Err(CliError::Interrupted(
                 "stopped by Ctrl-C in the first replay. Nothing was written.".into(),
             ));
         }
         Err(why @ NotShrunk::NotThere(_)) => {
-            report(&if arguments.json { json(&large, None, 1, End::Not) } else { format!("{why}\n") })?;
-            return Ok(End::Not);
+            report(&if arguments.json {
+                json(&large, None, 1, CliOutcome::Negative)
+            } else {
+                format!("{why}\n")
+            })?;
+            return Ok(CliOutcome::Negative);
         }
     };
 
     let small = shrunk.recording;
     let end = match shrunk.complete {
-        true => End::Held,
-        false if shrunk.replays < arguments.replays => End::Interrupted,
-        false => End::Bound,
+        true => CliOutcome::Success,
+        false if shrunk.replays < arguments.replays => CliOutcome::Interrupted,
+        false => CliOutcome::LimitReached,
     };
     if arguments.json {
         arguments.saving.deliver(
@@ -99,8 +105,10 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
     }
 
     let early = match end {
-        End::Interrupted => format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay")),
-        End::Bound => {
+        CliOutcome::Interrupted => {
+            format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay"))
+        }
+        CliOutcome::LimitReached => {
             "The limit of replays was reached. A higher --replays may give a smaller recording.\n".into()
         }
         _ => String::new(),
@@ -122,7 +130,7 @@ pub fn shrink_file(arguments: &Arguments) -> CameOut {
 }
 
 /// Formats the output of `shrink --json`.
-fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: End) -> String {
+fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutcome) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
     struct Line<'a> {
@@ -135,10 +143,10 @@ fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: End) ->
         recording: Option<&'a Recording>,
     }
     let ended = match end {
-        End::Held => "complete",
-        End::Not => "notThere",
-        End::Bound => "replays",
-        End::Interrupted => "interrupted",
+        CliOutcome::Success => "complete",
+        CliOutcome::Negative => "notThere",
+        CliOutcome::LimitReached => "replays",
+        CliOutcome::Interrupted => "interrupted",
     };
     let seen = small.map(witness).unwrap_or_default();
     let violations = violations(seen.iter().map(|(violation, _)| violation));

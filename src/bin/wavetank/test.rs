@@ -5,7 +5,9 @@ mod junit;
 mod lab;
 
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, complain, json_line, report, threads, write};
+use crate::output::{
+    CliError, CliOutcome, CliResult, ProgressLine, complain, json_line, report, threads, write,
+};
 use crate::{input, interrupt};
 use clap::Args;
 use serde::Serialize;
@@ -18,7 +20,7 @@ use wavetank_guest::{Launch, Outcome, Program, STORM_US, Stage, Suite, TrialKind
 
 #[derive(Args)]
 #[command(after_help = AFTER)]
-pub struct Arguments {
+pub struct TestArgs {
     /// Run only this stage: 1 Vote, 2 Win, 3 Lead, 4 Follow, 5 Commit, 6 Survive, 7 Storm
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=7))]
     stage: Option<u8>,
@@ -102,7 +104,7 @@ enum Status {
     Skipped,
 }
 
-pub fn test(arguments: &Arguments) -> CameOut {
+pub fn test(arguments: &TestArgs) -> CliResult {
     // If this run ends without a verdict, a grader must not find the previous student's.
     if let Some(path) = arguments.junit.as_ref().filter(|path| path.is_file()) {
         write(path, "")?;
@@ -117,7 +119,7 @@ pub fn test(arguments: &Arguments) -> CameOut {
         stop: interrupt::heeded_with_children(),
     };
     // A program that can't be started is a mistake in the command, and no verdict on a server.
-    let first = Mutex::new(Some(launch.start().map_err(Fail::Sentence)?));
+    let first = Mutex::new(Some(launch.start().map_err(CliError::Message)?));
     let start = || {
         let first = first.lock().ok().and_then(|mut first| first.take());
         Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn Program>)
@@ -129,7 +131,7 @@ pub fn test(arguments: &Arguments) -> CameOut {
         return stages(arguments, &suite);
     };
     match suite.digest() {
-        Err(failure) if !interrupt::asked() => report(&failure.told()).map(|()| End::Not),
+        Err(failure) if !interrupt::asked() => report(&failure.told()).map(|()| CliOutcome::Negative),
         digest => {
             let storm = |seed, shrinks| Ok(suite.storm(seed, shrinks));
             campaign::work(arguments, digest.unwrap_or_default(), STORM_US, &storm, seeds, folder)
@@ -137,7 +139,7 @@ pub fn test(arguments: &Arguments) -> CameOut {
     }
 }
 
-fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
+fn stages(arguments: &TestArgs, suite: &Suite) -> CliResult {
     let mut stages: Vec<StageResult> = Vec::new();
     for stage in Stage::ALL.into_iter().filter(|stage| arguments.stage.is_none_or(|one| one == *stage as u8))
     {
@@ -165,7 +167,7 @@ fn stages(arguments: &Arguments, suite: &Suite) -> CameOut {
 }
 
 /// Writes the JSON and JUnit reports. The text report ends with `ending` if all stages passed.
-fn finish(arguments: &Arguments, stages: Vec<StageResult>, ending: &str) -> CameOut {
+fn finish(arguments: &TestArgs, stages: Vec<StageResult>, ending: &str) -> CliResult {
     let passed = stages.iter().all(|stage| stage.status == Status::Passed);
     let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
     if arguments.json {
@@ -176,7 +178,7 @@ fn finish(arguments: &Arguments, stages: Vec<StageResult>, ending: &str) -> Came
     if let Some(path) = &arguments.junit {
         write(path, &junit::report(&results))?;
     }
-    Ok(if passed { End::Held } else { End::Not })
+    Ok(if passed { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 impl StageResult {
@@ -185,8 +187,14 @@ impl StageResult {
         StageResult { stage, name, status: Status::Skipped, outcome, repeat, file, lab }
     }
 
-    fn run(&mut self, arguments: &Arguments, suite: &Suite, stage: Stage, saves: bool) -> Result<(), Fail> {
-        let mut progress = Progress::new();
+    fn run(
+        &mut self,
+        arguments: &TestArgs,
+        suite: &Suite,
+        stage: Stage,
+        saves: bool,
+    ) -> Result<(), CliError> {
+        let mut progress = ProgressLine::new();
         let outcome = suite.stage(stage, arguments.seed.into(), &mut |kind, done, all| {
             let what = match kind {
                 TrialKind::Drill => "drills",
@@ -197,13 +205,13 @@ impl StageResult {
             !interrupt::asked()
         });
         if interrupt::asked() {
-            return Err(Fail::Interrupted(format!("stopped in stage {}.", self.stage)));
+            return Err(CliError::Interrupted(format!("stopped in stage {}.", self.stage)));
         }
         self.conclude(outcome, arguments.repeat(stage), arguments, saves);
         Ok(())
     }
 
-    fn conclude(&mut self, outcome: Outcome, repeat: String, arguments: &Arguments, saves: bool) {
+    fn conclude(&mut self, outcome: Outcome, repeat: String, arguments: &TestArgs, saves: bool) {
         self.outcome = outcome;
         self.status = if self.outcome.failure.is_some() { Status::Failed } else { Status::Passed };
         let Some(failure) = &self.outcome.failure else { return };
@@ -211,7 +219,7 @@ impl StageResult {
         match failure.run.as_ref().filter(|_| saves).map(|run| write(&arguments.out, &run.to_json())) {
             Some(Ok(())) => self.file = Some(arguments.out.display().to_string()),
             // The verdict matters more than its file.
-            Some(Err(Fail::Sentence(why))) => complain(&why),
+            Some(Err(CliError::Message(why))) => complain(&why),
             _ => {}
         }
     }
@@ -251,7 +259,7 @@ impl StageResult {
     }
 }
 
-impl Arguments {
+impl TestArgs {
     fn repeat(&self, stage: Stage) -> String {
         let mut command = format!("wavetank test --stage {}", stage as u8);
         if self.seed != 0 {

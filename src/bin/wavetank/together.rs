@@ -2,7 +2,7 @@
 
 use crate::interrupt::heeded;
 use crate::limits::count;
-use crate::output::{CameOut, End, Fail, Progress, about, complain, threads, write};
+use crate::output::{CliError, CliOutcome, CliResult, ProgressLine, complain, file_error, threads, write};
 use clap::Args;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ use wavetank::learn::together::document;
 use wavetank::raft::Rules;
 
 #[derive(Args)]
-pub struct Arguments {
+pub struct TogetherArgs {
     /// File of facts, one line of JSON each; missing ones are computed and added, which takes hours from scratch
     #[arg(value_name = "FACTS")]
     facts: PathBuf,
@@ -33,10 +33,10 @@ pub struct Arguments {
     threads: Option<u16>,
 }
 
-pub fn together(arguments: &Arguments) -> CameOut {
+pub fn together(arguments: &TogetherArgs) -> CliResult {
     let goal = "violated"
         .parse()
-        .map_err(|why: wavetank::check::goal::GoalError| Fail::Sentence(why.to_string()))?;
+        .map_err(|why: wavetank::check::goal::GoalError| CliError::Message(why.to_string()))?;
     let search = Search {
         threads: threads(arguments.threads),
         bytes_max: arguments.memory,
@@ -59,20 +59,20 @@ pub fn together(arguments: &Arguments) -> CameOut {
     Ok(end)
 }
 
-fn read(path: &Path) -> Result<Vec<Fact>, Fail> {
+fn read(path: &Path) -> Result<Vec<Fact>, CliError> {
     let text = match std::fs::read_to_string(path) {
         Err(why) if why.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
-        text => text.map_err(|why| about(path, format!("can't be read ({why}).")))?,
+        text => text.map_err(|why| file_error(path, format!("can't be read ({why}).")))?,
     };
     let fact = |(number, line): (usize, &str)| {
-        serde_json::from_str(line).map_err(|why| about(path, format!("line {}: {why}.", number + 1)))
+        serde_json::from_str(line).map_err(|why| file_error(path, format!("line {}: {why}.", number + 1)))
     };
     text.lines().enumerate().map(fact).collect()
 }
 
 /// Searches the sets of rules that `facts` lacks. Each result is saved at once, so the work can be stopped at
 /// any time.
-fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> CameOut {
+fn gather(arguments: &TogetherArgs, search: &Search, facts: &mut Vec<Fact>) -> CliResult {
     let known: BTreeSet<_> = facts.iter().map(|fact| (fact.off.clone(), fact.within)).collect();
     let mut looked = 0;
     // Which pairs come first depends on what each rule does alone.
@@ -82,7 +82,7 @@ fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> Came
                 continue;
             }
             if looked == arguments.sets {
-                return Ok(End::Bound);
+                return Ok(CliOutcome::LimitReached);
             }
 
             let Some((wanted, steps)) = worth(facts, &set) else { continue };
@@ -92,13 +92,13 @@ fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> Came
                     continue;
                 }
 
-                let mut progress = Progress::new();
+                let mut progress = ProgressLine::new();
                 let names = set.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
                 let fact = look(&set, within, (&wanted, steps), search, |at| {
                     progress.show(|| format!("{names}: {}", count(at.states, "state")));
                     true
                 });
-                let Some(fact) = fact else { return Ok(End::Interrupted) };
+                let Some(fact) = fact else { return Ok(CliOutcome::Interrupted) };
                 facts.push(fact);
                 let line = |fact: &Fact| {
                     serde_json::to_string(fact).map_or_else(|_| String::new(), |line| line + "\n")
@@ -107,13 +107,13 @@ fn gather(arguments: &Arguments, search: &Search, facts: &mut Vec<Fact>) -> Came
             }
         }
     }
-    Ok(End::Held)
+    Ok(CliOutcome::Success)
 }
 
 /// Replays the run of a table row in the simulator, and writes its recording.
-fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(), Fail> {
+fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(), CliError> {
     let name = row.name();
-    let mistake = |what: &str| Fail::Sentence(format!("{name}: {what}. This is a bug in wavetank."));
+    let mistake = |what: &str| CliError::Message(format!("{name}: {what}. This is a bug in wavetank."));
     let gestures = run_of(row, facts, search).ok_or_else(|| mistake("its run was not found again"))?;
     let start = fresh(SERVERS, Rules::without(&row.off)).map_err(|why| mistake(&why.to_string()))?;
     let run = replay(start, Grain::Gesture, &gestures, |_| {}).map_err(|why| mistake(&why.to_string()))?;
@@ -122,7 +122,7 @@ fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(
     }
 
     let path = folder.join(format!("{name}.json"));
-    std::fs::create_dir_all(folder).map_err(|why| about(folder, why))?;
+    std::fs::create_dir_all(folder).map_err(|why| file_error(folder, why))?;
     write(&path, &run.recording().to_json())?;
     complain(&format!("{}: {} in {}", path.display(), row.property, count(row.gestures.into(), "gesture")));
     Ok(())

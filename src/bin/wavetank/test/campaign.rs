@@ -1,10 +1,10 @@
 //! `wavetank test --seeds`: tests a user's server under random faults, as one shard of a campaign.
 
-use super::Arguments;
-use crate::campaign::{Desk, open, told};
-use crate::fuzz::part;
+use super::TestArgs;
+use crate::campaign::{ShardWriter, describe_shard, open_shard};
+use crate::fuzz::shard_seeds;
 use crate::interrupt;
-use crate::output::{CameOut, End, Fail, report, threads};
+use crate::output::{CliError, CliOutcome, CliResult, report, threads};
 use crate::shard::{Find, Recipe, Shard, Sums, What};
 use std::ops::Range;
 use std::path::Path;
@@ -21,15 +21,15 @@ const SAVE_EVERY: Duration = Duration::from_secs(10);
 type PlayStorm<'a> = &'a (dyn Fn(u64, bool) -> Result<Outcome, String> + Sync);
 
 pub fn work(
-    arguments: &Arguments,
+    arguments: &TestArgs,
     digest: Digest,
     length_us: u64,
     storm: PlayStorm,
     seeds: &Range<u64>,
     folder: &Path,
-) -> CameOut {
+) -> CliResult {
     if interrupt::asked() {
-        return Err(Fail::Interrupted("stopped before the first storm.".into()));
+        return Err(CliError::Interrupted("stopped before the first storm.".into()));
     }
 
     let recipe = Recipe {
@@ -48,15 +48,15 @@ pub fn work(
         recipe,
         Some(seeds.clone()),
         arguments.shard.unwrap_or((1, 1)),
-        &part(seeds, arguments.shard),
+        &shard_seeds(seeds, arguments.shard),
     );
 
-    let (path, shard) = open(folder, wanted)?;
-    let mut desk = Desk::new(path, shard, None);
-    desk.keep()?;
+    let (path, shard) = open_shard(folder, wanted)?;
+    let mut writer = ShardWriter::new(path, shard, None);
+    writer.keep()?;
 
-    while !desk.shard.is_done() && !interrupt::asked() {
-        let left = desk.shard.next()..desk.shard.end.map_or(0, |end| end.0);
+    while !writer.shard.is_done() && !interrupt::asked() {
+        let left = writer.shard.next()..writer.shard.end.map_or(0, |end| end.0);
         for_seeds(
             left,
             threads(arguments.threads),
@@ -64,7 +64,7 @@ pub fn work(
             |seed, outcome| {
                 // `merge` can't run the user's server, so the first failure of each check is shrunk here.
                 let is_known = |check: &str| {
-                    desk.shard.sums.finds.iter().any(|find| find.what == What::Guest(check.into()))
+                    writer.shard.sums.finds.iter().any(|find| find.what == What::Guest(check.into()))
                 };
                 let outcome = outcome.and_then(|outcome| match &outcome.failure {
                     Some(failure) if !is_known(&failure.verdict.check) => storm(seed, true),
@@ -73,23 +73,23 @@ pub fn work(
                 // Ctrl-C kills the server under test, which must not count as its failure.
                 !interrupt::asked()
                     && match outcome {
-                        Ok(outcome) => desk.take(sums(seed, outcome), SAVE_EVERY),
+                        Ok(outcome) => writer.take(sums(seed, outcome), SAVE_EVERY),
                         Err(why) => {
-                            desk.trouble = Some(Fail::Sentence(why));
+                            writer.trouble = Some(CliError::Message(why));
                             false
                         }
                     }
             },
         );
-        desk.trouble.take().map_or(Ok(()), Err)?;
-        desk.keep()?;
+        writer.trouble.take().map_or(Ok(()), Err)?;
+        writer.keep()?;
     }
 
-    report(&told(&desk.path, &desk.shard))?;
+    report(&describe_shard(&writer.path, &writer.shard))?;
     Ok(match () {
-        () if interrupt::asked() => End::Interrupted,
-        () if desk.shard.sums.hits() > 0 => End::Not,
-        () => End::Held,
+        () if interrupt::asked() => CliOutcome::Interrupted,
+        () if writer.shard.sums.hits() > 0 => CliOutcome::Negative,
+        () => CliOutcome::Success,
     })
 }
 

@@ -2,9 +2,9 @@
 
 mod build;
 
-use super::{Arguments, StageResult, Status, campaign, finish, quoted};
+use super::{StageResult, Status, TestArgs, campaign, finish, quoted};
 use crate::interrupt;
-use crate::output::{CameOut, Fail, Progress, report, threads};
+use crate::output::{CliError, CliResult, ProgressLine, report, threads};
 use build::BuiltSolution;
 use clap::Args;
 use std::path::{Path, PathBuf};
@@ -42,31 +42,31 @@ fn read_field(text: &str) -> Result<(String, String), String> {
     Ok((name.into(), path.strip_prefix("rf.").unwrap_or(path).into()))
 }
 
-pub fn test(arguments: &Arguments, folder: &Path) -> CameOut {
+pub fn test(arguments: &TestArgs, folder: &Path) -> CliResult {
     let stop = interrupt::heeded_with_children();
-    let mut progress = Progress::new();
+    let mut progress = ProgressLine::new();
     progress.show(|| "Compiling. The first time takes about half a minute".into());
     let built = BuiltSolution::build(folder);
     drop(progress);
     if interrupt::asked() {
-        return Err(Fail::Interrupted("stopped before the first storm.".into()));
+        return Err(CliError::Interrupted("stopped before the first storm.".into()));
     }
     let built = built?;
 
     let launch = Launch { words: vec![built.program()], limit: arguments.step_limit, stop };
     let start = || Ok(Box::new(launch.start()?) as Box<dyn Program>);
     let fields = arguments.lab.field.iter().cloned().collect();
-    let suite = LabSuite::new(&start, fields, threads(arguments.threads)).map_err(Fail::Sentence)?;
+    let suite = LabSuite::new(&start, fields, threads(arguments.threads)).map_err(CliError::Message)?;
 
     let last = arguments.lab.part.unwrap_or(if suite.has_snapshots() { LabPart::D } else { LabPart::C });
     if last == LabPart::D && !suite.has_snapshots() {
-        return Err(Fail::Sentence(format!("part D can't be tested: {NO_SNAPSHOTS}")));
+        return Err(CliError::Message(format!("part D can't be tested: {NO_SNAPSHOTS}")));
     }
 
     let (Some(seeds), Some(shards)) = (&arguments.seeds, &arguments.out_dir) else {
         return test_parts(arguments, folder, &suite, last);
     };
-    let digest = suite.digest(last).map_err(Fail::Sentence)?;
+    let digest = suite.digest(last).map_err(CliError::Message)?;
     let storm = |seed: u64, shrinks| Ok(suite.test(last, seed..seed + 1, shrinks, &mut |_| true)?.outcome);
     campaign::work(arguments, digest, LabSuite::STORM_US, &storm, seeds, shards)
 }
@@ -74,7 +74,7 @@ pub fn test(arguments: &Arguments, folder: &Path) -> CameOut {
 const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapshot), or ApplyMsg its fields SnapshotValid, \
                             Snapshot, SnapshotTerm and SnapshotIndex.";
 
-fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabPart) -> CameOut {
+fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabSuite, last: LabPart) -> CliResult {
     let first = u64::from(arguments.seed) * LabSuite::STORMS;
     let storms = arguments.lab.storm.map_or(first..first + LabSuite::STORMS, |storm| storm..storm + 1);
     let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
@@ -84,17 +84,17 @@ fn test_parts(arguments: &Arguments, folder: &Path, suite: &LabSuite, last: LabP
         let is_first_failure = results.iter().all(|done| done.status == Status::Passed);
         let mut result = StageResult::new(part as u8, format!("Part {part:?}"));
         if is_first_failure || arguments.keep_going {
-            let mut progress = Progress::new();
+            let mut progress = ProgressLine::new();
             let tested = suite.test(part, storms.clone(), true, &mut |done| {
                 progress.show(|| format!("Part {part:?}: {done} of {} storms", storms.end - storms.start));
                 !interrupt::asked()
             });
             drop(progress);
             if interrupt::asked() {
-                return Err(Fail::Interrupted(format!("stopped in part {part:?}.")));
+                return Err(CliError::Interrupted(format!("stopped in part {part:?}.")));
             }
 
-            let LabOutcome { outcome, storm, judged, obstacle, .. } = tested.map_err(Fail::Sentence)?;
+            let LabOutcome { outcome, storm, judged, obstacle, .. } = tested.map_err(CliError::Message)?;
             let repeat = write_repeat(arguments, folder, part, storm.unwrap_or_default());
             result.conclude(outcome, repeat, arguments, is_first_failure);
             result.lab = Some(JudgedStorms { judged_storms: judged, obstacle });
@@ -133,7 +133,7 @@ fn explain_obstacle(result: &StageResult, part: LabPart, told: &mut Option<Strin
     format!("  {storms} tested only as a black box, because {why}.\n")
 }
 
-fn write_repeat(arguments: &Arguments, folder: &Path, part: LabPart, storm: u64) -> String {
+fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, storm: u64) -> String {
     let fields: String = arguments
         .lab
         .field

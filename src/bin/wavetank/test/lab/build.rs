@@ -1,6 +1,6 @@
 //! Compiles a solution of the Go lab with Wavetank's test harness, in a temporary folder.
 
-use crate::output::Fail;
+use crate::output::CliError;
 use include_dir::{Dir, include_dir};
 use std::ffi::OsString;
 use std::io::ErrorKind;
@@ -24,17 +24,18 @@ const GO_SETTINGS: [(&str, &str); 6] = [
 pub struct BuiltSolution(TempDir);
 
 impl BuiltSolution {
-    pub fn build(solution: &Path) -> Result<BuiltSolution, Fail> {
-        let no_room = |why| Fail::Sentence(format!("a temporary folder can't be written ({why})."));
+    pub fn build(solution: &Path) -> Result<BuiltSolution, CliError> {
+        let no_room = |why| CliError::Message(format!("a temporary folder can't be written ({why})."));
         let folder = tempfile::Builder::new().prefix("wavetank-lab-").tempdir().map_err(no_room)?;
         let kit = folder.path().join("kit");
         std::fs::create_dir(&kit).and_then(|()| KIT.extract(&kit)).map_err(no_room)?;
 
-        let solution = std::path::absolute(solution).map_err(|why| crate::output::about(solution, why))?;
+        let solution =
+            std::path::absolute(solution).map_err(|why| crate::output::file_error(solution, why))?;
         let mut go = Command::new("go");
         go.args(["run", "-trimpath", "./cmd/build"]).arg(solution).arg(folder.path());
         let output = go.current_dir(kit).envs(GO_SETTINGS).stdin(Stdio::null()).output().map_err(|why| {
-            Fail::Sentence(match why.kind() {
+            CliError::Message(match why.kind() {
                 ErrorKind::NotFound => {
                     "--lab needs Go 1.23 or later, but `go` is not on the PATH. See https://go.dev/dl.".into()
                 }
@@ -45,7 +46,9 @@ impl BuiltSolution {
         if !output.status.success() {
             // `go run` adds a line with the builder's status.
             let text = String::from_utf8_lossy(&output.stderr);
-            return Err(Fail::Sentence(text.trim_end().trim_end_matches("exit status 1").trim_end().into()));
+            return Err(CliError::Message(
+                text.trim_end().trim_end_matches("exit status 1").trim_end().into(),
+            ));
         }
         Ok(BuiltSolution(folder))
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 /// Why a run did not finish.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Unfinished {
+pub enum AbortReason {
     /// The run panicked at this `file:line`.
     Panic(String),
     /// The run exceeded its limit of real time.
@@ -29,16 +29,16 @@ thread_local! {
 }
 
 /// Tracks the runs in progress.
-pub struct Watchman {
+pub struct Watchdog {
     /// The age of each run in ticks, by seed.
     runs: Mutex<BTreeMap<u64, u128>>,
 }
 
-impl Watchman {
+impl Watchdog {
     /// Installs a panic hook and starts a timer thread. They call `lost` for a run that panics or exceeds
     /// `limit`.
-    pub fn new(limit: Duration, lost: impl Fn(u64, Unfinished) + Send + Sync + 'static) -> Arc<Watchman> {
-        let watchman = Arc::new(Watchman { runs: Mutex::default() });
+    pub fn new(limit: Duration, lost: impl Fn(u64, AbortReason) + Send + Sync + 'static) -> Arc<Watchdog> {
+        let watchdog = Arc::new(Watchdog { runs: Mutex::default() });
         let lost = Arc::new(lost);
 
         let (told, usual) = (Arc::clone(&lost), take_hook());
@@ -46,21 +46,21 @@ impl Watchman {
             usual(panic);
             if let Some(seed) = SEED.get() {
                 let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
-                told(seed, Unfinished::Panic(place.unwrap_or_default()));
+                told(seed, AbortReason::Panic(place.unwrap_or_default()));
             }
         }));
 
-        let watching = Arc::downgrade(&watchman);
+        let watching = Arc::downgrade(&watchdog);
         thread::spawn(move || {
             loop {
                 thread::sleep(TICK);
-                let Some(watchman) = watching.upgrade() else { return };
-                if let Some(seed) = watchman.late(limit) {
-                    lost(seed, Unfinished::TimeLimit);
+                let Some(watchdog) = watching.upgrade() else { return };
+                if let Some(seed) = watchdog.late(limit) {
+                    lost(seed, AbortReason::TimeLimit);
                 }
             }
         });
-        watchman
+        watchdog
     }
 
     /// Calls `run`, attributing any panic or timeout to `seed`.
