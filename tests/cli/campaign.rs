@@ -1,6 +1,6 @@
 //! Fuzzing campaigns lose no run and count none twice, even if workers are killed or files damaged.
 
-#[path = "../../src/bin/wavetank/watchdog.rs"]
+#[path = "../../src/bin/wavetank/campaign/watchdog.rs"]
 mod watchdog;
 
 use super::{Said, command, ends, folder, said, wavetank};

@@ -1,35 +1,25 @@
 //! The `wavetank` program: parses the command line, runs one command, and returns its exit code.
 
-mod builtin;
+mod arguments;
+mod builtin_lessons;
 mod campaign;
-mod check_history;
-mod export;
-mod fuzz;
-mod grade;
-mod input;
+mod commands;
+mod exit;
+mod formatting;
+mod input_file;
 mod interrupt;
-mod lesson;
-mod limits;
-mod measure;
-mod merge;
-mod new;
-mod open;
-mod output;
-mod power;
-mod reach;
-mod rules;
-mod run;
-mod search;
-mod shard;
-mod sheet;
-mod shrink;
-mod states;
-mod test;
-mod together;
-mod watchdog;
+mod output_file;
+mod progress;
+mod terminal;
+mod unreachable_state;
 
+use crate::exit::CliError;
+use crate::terminal::{complain, report};
 use clap::{Parser, Subcommand};
-use output::CliError;
+use commands::{
+    check_history, export, fuzz, grade, lesson, measure, merge, new, open, power, reach, rules, run, search,
+    sheet, shrink, test, together,
+};
 use std::process::ExitCode;
 
 /// Simulate Raft clusters: replay recorded runs, find violated properties, export runs to other programs
@@ -97,13 +87,13 @@ enum Command {
 fn asked_topic() -> Option<&'static str> {
     let words: Vec<_> = std::env::args_os().skip(1).collect();
     let [help, topic] = &words[..] else { return None };
-    builtin::topic(topic.to_str()?).filter(|_| help == "help")
+    builtin_lessons::topic(topic.to_str()?).filter(|_| help == "help")
 }
 
 fn main() -> ExitCode {
     interrupt::listen();
     if let Some(topic) = asked_topic() {
-        return ExitCode::from(if output::report(topic).is_ok() { 0 } else { 2 });
+        return ExitCode::from(if report(topic).is_ok() { 0 } else { 2 });
     }
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
@@ -138,11 +128,11 @@ fn main() -> ExitCode {
         // Whoever reads has had enough: that is no mistake.
         Err(CliError::PipeClosed) => ExitCode::SUCCESS,
         Err(CliError::Interrupted(sentence)) => {
-            output::complain(&sentence);
+            complain(&sentence);
             ExitCode::from(interrupt::CODE)
         }
         Err(CliError::Message(sentence)) => {
-            output::complain(&sentence);
+            complain(&sentence);
             ExitCode::from(2)
         }
     }

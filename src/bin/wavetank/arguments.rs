@@ -1,0 +1,5 @@
+//! Arguments that several commands share.
+
+pub mod recording;
+pub mod search_limits;
+pub mod values;

@@ -1,0 +1,59 @@
+//! The English lessons, compiled into the program so that it needs no checkout.
+
+use crate::exit::{CliError, file_error};
+use crate::input_file::text;
+use include_dir::{Dir, include_dir};
+use serde::Deserialize;
+use std::path::Path;
+use wavetank::learn::lesson::TEXT_MAX;
+
+static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
+
+/// What `wavetank help TOPIC` prints.
+const TOPICS: [(&str, &str); 12] = [
+    ("command-line", include_str!("../../../docs/command-line.md")),
+    ("goals", include_str!("../../../docs/goals.md")),
+    ("states", include_str!("../../../docs/states.md")),
+    ("lessons", include_str!("../../../docs/lessons.md")),
+    ("teaching", include_str!("../../../docs/teaching.md")),
+    ("formats", include_str!("../../../docs/formats.md")),
+    ("foreign-files", include_str!("../../../docs/foreign-files.md")),
+    ("campaigns", include_str!("../../../docs/campaigns.md")),
+    ("experiments", include_str!("../../../docs/experiments.md")),
+    ("write-your-own", include_str!("../../../docs/write-your-own.md")),
+    ("go-lab", include_str!("../../../docs/go-lab.md")),
+    ("protocol", include_str!("../../../docs/protocol.md")),
+];
+
+/// The part of the manual with that name.
+pub fn topic(name: &str) -> Option<&'static str> {
+    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| *text)
+}
+
+/// The text of a lesson's file, or else of the built-in lesson with that name.
+pub fn lesson_text(path: &Path) -> Result<String, CliError> {
+    let is_name = path.components().count() == 1 && path.extension().is_none() && path != Path::new("-");
+    if path.is_file() || !is_name {
+        return text(path, TEXT_MAX as u64);
+    }
+    let builtin = LESSONS.get_file(path.with_extension("md")).and_then(|file| file.contents_utf8());
+    let unknown = || {
+        file_error(
+            path,
+            "there is no such file, and no such built-in lesson. `wavetank lesson list` names them.",
+        )
+    };
+    builtin.map(String::from).ok_or_else(unknown)
+}
+
+/// The name and the title of each built-in lesson, in the order of the course.
+pub fn lessons() -> Vec<(String, String)> {
+    #[derive(Deserialize)]
+    struct Row {
+        lesson: String,
+        title: String,
+    }
+    let index = LESSONS.get_file("index.json").and_then(|file| file.contents_utf8()).unwrap_or_default();
+    let rows: Vec<Row> = serde_json::from_str(index).unwrap_or_default();
+    rows.into_iter().map(|row| (row.lesson, row.title)).collect()
+}

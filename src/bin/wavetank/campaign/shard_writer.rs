@@ -1,0 +1,143 @@
+//! Opens or resumes a shard's file, and keeps it up to date while seeds are run.
+
+use super::shard::{Shard, Sums};
+use crate::exit::{CliError, file_error, write_error};
+use crate::formatting::{count, lasting};
+use crate::progress::ProgressLine;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+/// Returns the path of the shard's file, and the shard saved there, or `wanted` if there is no file yet.
+pub fn open_shard(folder: &Path, wanted: Shard) -> Result<(PathBuf, Shard), CliError> {
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
+    let [which, of] = wanted.shard;
+    let path = folder.join(format!("shard-{which}-of-{of}.json"));
+    let shard = match Shard::read(&path)? {
+        Some(there) => continued(there, &wanted, &path)?,
+        None => wanted,
+    };
+    Ok((path, shard))
+}
+
+/// Returns the saved shard if it has the same settings and seeds as `wanted`.
+fn continued(there: Shard, wanted: &Shard, path: &Path) -> Result<Shard, CliError> {
+    let other = there.recipe.difference(&wanted.recipe).or_else(|| {
+        let seeds =
+            |shard: &Shard| shard.campaign.map_or("random".into(), |[from, to]| format!("{from}..{to}"));
+        let (one, two) = (seeds(&there), seeds(wanted));
+        (one != two).then(|| format!("the seeds are {one} there and {two} here"))
+    });
+    match other {
+        Some(other) => {
+            Err(file_error(path, format!("belongs to another campaign: {other}. Choose another folder.")))
+        }
+        None => Ok(there),
+    }
+}
+
+/// Adds the results of runs to a shard, shows progress, and saves the file periodically.
+pub struct ShardWriter {
+    pub path: PathBuf,
+    pub shard: Shard,
+    /// When the file was last written.
+    kept: Instant,
+    /// The error that stopped the work, if any.
+    pub trouble: Option<CliError>,
+    /// The shard's number of runs when this process started, and the time of that start.
+    begun: (u64, Instant),
+    until: Option<Instant>,
+    progress: ProgressLine,
+}
+
+impl ShardWriter {
+    pub fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> ShardWriter {
+        let now = Instant::now();
+        let begun = (shard.sums.runs, now);
+        ShardWriter { path, shard, kept: now, trouble: None, begun, until, progress: ProgressLine::new() }
+    }
+
+    /// Saves the shard and returns `true`. If another worker has saved more progress on the same shard,
+    /// adopts that progress instead and returns `false`.
+    pub fn keep(&mut self) -> Result<bool, CliError> {
+        self.shard.worked_ms += self.kept.elapsed().as_millis() as u64;
+        self.kept = Instant::now();
+        if let Some(there) = Shard::read(&self.path)? {
+            let far = |shard: &Shard| (shard.sums.runs, shard.is_done(), shard.given_up.len());
+            if there.from != self.shard.from || far(&there) > far(&self.shard) {
+                self.shard = there;
+                return Ok(false);
+            }
+        }
+
+        let next = self.shard.next();
+        self.shard.given_up.retain(|(seed, _)| seed.0 >= next);
+        self.shard.save(&self.path)?;
+        Ok(true)
+    }
+
+    /// Adds the next seed's result. Returns `false` if saving failed, or another worker's progress was
+    /// adopted.
+    pub fn take(&mut self, sums: Sums, every: Duration) -> bool {
+        self.shard.sums.add(sums);
+        let ShardWriter { shard, begun: (before, since), until, progress, .. } = self;
+        progress.show(|| {
+            let done = shard.sums.runs;
+            let all = shard.end.map_or(u64::MAX, |end| end.0) - shard.from.0;
+            // `done` can be below `before` after another worker's shard was adopted.
+            how_far((done.saturating_sub(*before), done, all), since.elapsed(), shard.sums.hits(), *until)
+        });
+
+        if self.kept.elapsed() < every {
+            return true;
+        }
+        self.keep().unwrap_or_else(|why| {
+            self.trouble = Some(why);
+            false
+        })
+    }
+}
+
+/// How far it is, how fast it goes, and how long it will take: with the runs of this process, all that were done, and
+/// all there are to do.
+pub fn how_far(
+    (own, done, all): (u64, u64, u64),
+    worked: Duration,
+    hits: u64,
+    until: Option<Instant>,
+) -> String {
+    const CELLS: u32 = 24;
+    let rate = own as f64 / worked.as_secs_f64().max(0.001);
+    let by_runs = Duration::from_secs_f64(((all - done) as f64 / rate.max(0.001)).min(1e9));
+    let by_time = until.map(|until| until.saturating_duration_since(Instant::now()));
+    let (part, left) = match by_time {
+        Some(left) if left < by_runs => {
+            (worked.as_secs_f64() / (worked + left).as_secs_f64().max(0.001), left)
+        }
+        _ => (done as f64 / all.max(1) as f64, by_runs),
+    };
+    let full = (part * f64::from(CELLS)) as u32;
+    let bar: String = (0..CELLS).map(|cell| if cell < full { '█' } else { '░' }).collect();
+    format!(
+        "{bar} {}, {rate:.0} a second, {} left, {hits} with a violation",
+        count(done, "run"),
+        lasting(left)
+    )
+}
+
+/// Summarises a shard's progress and findings as text.
+pub fn describe_shard(path: &Path, shard: &Shard) -> String {
+    let Shard { sums, from, .. } = shard;
+    let (runs, minutes) =
+        (count(sums.runs, "run"), count(sums.simulated_us / 60_000_000, "simulated minute"));
+    let mut text = format!("{}: seeds {from}..{}, {runs}, {minutes}.\n", path.display(), shard.next());
+    if let Some(end) = shard.end.filter(|_| !shard.is_done()) {
+        let left = count(end.0 - shard.next(), "seed");
+        text.push_str(&format!("{left} left. The same command continues there.\n"));
+    }
+    text.push_str(&match sums.hits() {
+        0 => "Nothing was found.\n".to_owned(),
+        hits => format!("Something was found in {}. `wavetank merge` shows what.\n", count(hits, "run")),
+    });
+    text
+}

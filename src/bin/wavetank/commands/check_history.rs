@@ -1,0 +1,239 @@
+//! `wavetank check-history`: is a history of clients linearizable?
+
+use crate::arguments::values::bytes;
+use crate::exit::{CliOutcome, CliResult, file_error};
+use crate::formatting::{count, json_line};
+use crate::input_file::text;
+use crate::interrupt;
+use crate::output_file::{is_standard, not_over, say_beside, write};
+use crate::progress::ProgressLine;
+use crate::terminal::report;
+use clap::Args;
+use serde::Serialize;
+use std::path::PathBuf;
+use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
+use wavetank::i18n::say;
+use wavetank::import::history::{Account, read_from};
+use wavetank::import::printable;
+use wavetank::layout::history::{picture, svg};
+
+#[derive(Args)]
+pub struct CheckHistoryArgs {
+    /// The history: Wavetank's, Jepsen's or Porcupine's; `-` is standard input
+    #[arg(value_name = "FILE")]
+    file: PathBuf,
+    /// The value that every key holds at the start, such as 0 [default: none]
+    #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
+    initial: Option<String>,
+    /// Give up on a key after this many search steps [default: no limit]
+    #[arg(long, value_name = "N")]
+    steps: Option<u64>,
+    /// Memory limit of the search, not counting the history itself
+    #[arg(long, value_name = "SIZE", default_value = "256MB", value_parser = bytes)]
+    memory: u64,
+    /// Print the result as one line of JSON, with the order that was found
+    #[arg(long)]
+    json: bool,
+    /// Draw the operations with the order that was found, or the one that fits nowhere
+    #[arg(long, value_name = "FILE")]
+    svg: Option<PathBuf>,
+}
+
+/// The longest history, in bytes.
+const BYTES_MAX: u64 = 256 << 20;
+/// How many operations of an order are printed. The JSON has all of them.
+const TOLD: usize = 5;
+
+pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
+    let account = {
+        let text = text(&arguments.file, BYTES_MAX)?;
+        read_from(&text, arguments.initial.as_deref())
+            .map_err(|why| file_error(&arguments.file, printable(&ended(&why))))?
+    };
+    if let Some(path) = &arguments.svg {
+        not_over(path, &arguments.file)?;
+    }
+
+    let bounds = Bounds { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
+    interrupt::heeded();
+    let mut progress = ProgressLine::new();
+    let judgement = judge(&account.history, bounds, |at| {
+        progress.show(|| {
+            let mib = at.bytes >> 20;
+            let (keys, steps) = (count(at.keys as u64, "key"), count(at.steps, "step"));
+            format!("{} of {keys} checked, {steps}, {mib} MiB", at.judged)
+        });
+        !interrupt::asked()
+    });
+    drop(progress);
+
+    let words = if arguments.json {
+        json(&account, &judgement, arguments)
+    } else {
+        told(&account, &judgement, arguments)
+    };
+    say_beside(&words, arguments.svg.as_deref())?;
+    if let Some(path) = &arguments.svg {
+        let drawn = svg(&picture(&account, &judgement));
+        if is_standard(path) { report(&drawn)? } else { write(path, &drawn)? }
+    }
+
+    let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
+    Ok(match judgement.verdict {
+        Verdict::Yes => CliOutcome::Success,
+        Verdict::No(_) => CliOutcome::Negative,
+        Verdict::Undecided if stopped => CliOutcome::Interrupted,
+        Verdict::Undecided => CliOutcome::LimitReached,
+    })
+}
+
+/// Formats the verdict and the remarks as text.
+fn told(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
+    let count = count(account.places.len() as u64, "operation");
+    let verdict = match &judgement.verdict {
+        Verdict::Yes => format!("{count}: linearizable.\n"),
+        Verdict::No(failure) => format!("{count}: not linearizable.\n{}", told_of_failure(account, failure)),
+        Verdict::Undecided => format!("{count}: undecided.\n{}", told_of_bounds(judgement, arguments)),
+    };
+    remarks(account, judgement, arguments)
+        .iter()
+        .fold(verdict, |told, remark| told + &printable(remark) + "\n")
+}
+
+/// Returns notes on how the file was read, and on the initial values that a negative verdict assumes.
+fn remarks(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> Vec<String> {
+    let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && arguments.initial.is_none();
+    let assumed =
+        is_assumed.then(|| format!("{} If not, use --initial VALUE.", say!("history-assumed-empty")));
+    account.remarks.iter().map(ToString::to_string).chain(assumed).collect()
+}
+
+fn told_of_failure(account: &Account, failure: &Failure) -> String {
+    let Failure { key, of_key, order, nowhere, .. } = failure;
+    let lines = |places: &[usize]| -> String {
+        places.iter().map(|place| format!("  {}\n", account.told(&account.history.0[*place]))).collect()
+    };
+    let mut told = format!("{}\n", account.sentence(failure));
+    if let Some(from) = order.len().checked_sub(1).map(|last| (last + 1).saturating_sub(TOLD)) {
+        let last = if from > 0 { ", ending with" } else { "" };
+        let (many, key) = (order.len(), printable(key));
+        told += &format!(
+            "The longest valid order found has {many} of the {of_key} operations on ‘{key}’{last}:\n"
+        );
+        told += &lines(&order[from..]);
+    }
+
+    if let [_, others @ ..] = &nowhere[..]
+        && !others.is_empty()
+    {
+        told += "None of these operations fits next either:\n";
+        told += &lines(&others[..others.len().min(TOLD)]);
+        if others.len() > TOLD {
+            told += &format!("  and {} more\n", others.len() - TOLD);
+        }
+    }
+    told
+}
+
+fn told_of_bounds(judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
+    let reached = |bound| {
+        let keys: Vec<&str> = judgement
+            .keys
+            .iter()
+            .filter(|key| key.bound == Some(bound))
+            .map(|key| key.key.as_str())
+            .collect();
+        let more = keys.len().saturating_sub(TOLD);
+        let names: Vec<String> = keys.iter().take(TOLD).map(|key| format!("‘{}’", printable(key))).collect();
+        let more = if more > 0 { format!(" and {more} more") } else { String::new() };
+        (!keys.is_empty()).then(|| names.join(", ") + &more)
+    };
+
+    let steps = reached(Bound::Steps).map(|keys| {
+        let steps = arguments.steps.unwrap_or(u64::MAX);
+        let were = if steps == 1 { "step was" } else { "steps were" };
+        format!("{steps} {were} not enough for {keys}. Raise --steps, or leave it out.\n")
+    });
+    let memory = reached(Bound::Memory).map(|keys| {
+        let mb = arguments.memory / 1_000_000;
+        format!("{mb} MB of memory was not enough for {keys}. Raise --memory.\n")
+    });
+    let stopped =
+        reached(Bound::Stopped).map(|keys| format!("Stopped before the search for {keys} was finished.\n"));
+
+    let progress = judgement.progress;
+    let judged = format!(
+        "Linearizable so far: {} of {}, after {}.\n",
+        progress.judged,
+        count(progress.keys as u64, "key"),
+        count(progress.steps, "step")
+    );
+    [steps, memory, stopped, Some(judged)].into_iter().flatten().collect()
+}
+
+/// The output of `check-history --json`.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Line<'a> {
+    format: &'static str,
+    version: u32,
+    operations: usize,
+    verdict: &'static str,
+    sentence: Option<String>,
+    keys: Vec<OfKey<'a>>,
+    keys_judged: usize,
+    steps: u64,
+    remarks: Vec<String>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct OfKey<'a> {
+    key: &'a str,
+    order: Vec<usize>,
+    fits_nowhere: Vec<usize>,
+    bound: Option<&'static str>,
+}
+
+fn json(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
+    let in_file =
+        |places: &[usize]| places.iter().filter_map(|at| account.places.get(*at).copied()).collect();
+    let found = judgement.keys.iter().map(|of_key| OfKey {
+        key: &of_key.key,
+        order: in_file(&of_key.order),
+        fits_nowhere: Vec::new(),
+        bound: of_key.bound.map(|bound| match bound {
+            Bound::Steps => "steps",
+            Bound::Memory => "memory",
+            Bound::Stopped => "interrupt",
+        }),
+    });
+    let mut keys: Vec<OfKey> = found.collect();
+    let (verdict, sentence) = match &judgement.verdict {
+        Verdict::Yes => ("linearizable", None),
+        Verdict::Undecided => ("undecided", None),
+        Verdict::No(failure) => {
+            let Failure { key, order, nowhere, .. } = failure;
+            keys.push(OfKey { key, order: in_file(order), fits_nowhere: in_file(nowhere), bound: None });
+            ("notLinearizable", Some(account.sentence(failure)))
+        }
+    };
+
+    let line = Line {
+        format: "wavetank-check-history",
+        version: 1,
+        operations: account.places.len(),
+        verdict,
+        sentence,
+        keys,
+        keys_judged: judgement.progress.judged,
+        steps: judgement.progress.steps,
+        remarks: remarks(account, judgement, arguments),
+    };
+    json_line(&line)
+}
+
+/// Adds a full stop to a sentence that lacks one.
+fn ended(why: &str) -> String {
+    if why.ends_with(['.', '?']) { why.into() } else { format!("{why}.") }
+}

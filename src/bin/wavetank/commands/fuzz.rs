@@ -1,0 +1,375 @@
+//! `wavetank fuzz`: random faults, a run for each seed, until a property is violated.
+//!
+//! A seed gives the same run only within one version, because `sim::chaos` may generate other faults in the
+//! next. So the version is printed beside each seed. A recording stays valid across versions.
+
+mod campaign;
+
+use crate::arguments::recording::Saving;
+use crate::arguments::values::{deadline, length, seeds, shard, threads, wait};
+use crate::campaign::shard::shard_seeds;
+use crate::campaign::shard_writer::how_far;
+use crate::commands::run::{broken, witness};
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::formatting::{count, json_line};
+use crate::interrupt;
+use crate::output_file::{is_standard, say_beside};
+use crate::progress::ProgressLine;
+use campaign::{canary, work};
+use clap::{Args, ValueEnum};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::hash::{BuildHasher, RandomState};
+use std::ops::Range;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+use wavetank::check::{Property, Violation};
+use wavetank::explore::{Counts, ENDING_US, Hunt, Plan as FaultPlan, Report, hunt};
+use wavetank::i18n::all;
+use wavetank::raft::{Rule, Rules};
+use wavetank::sim::Options;
+use wavetank::timeline::{RUN_US_MAX, SEMANTICS};
+
+#[derive(Args)]
+#[command(after_help = AFTER)]
+pub struct FuzzArgs {
+    /// Seeds, one run each: 0..1000 is a thousand runs, 7..8 is one
+    #[arg(long, value_name = "A..B", value_parser = seeds, required_unless_present = "budget")]
+    pub seeds: Option<Range<u64>>,
+    /// Run only this part of the seeds, to share them among machines: 2/8 is the second of eight parts
+    #[arg(long, value_name = "I/N", value_parser = shard)]
+    pub shard: Option<(u64, u64)>,
+    /// Stop after this much real time, such as 55m. Without --seeds, they start at a random one, which is printed
+    #[arg(long, value_name = "TIME", value_parser = deadline, overrides_with = "budget")]
+    pub budget: Option<Instant>,
+    /// Which faults occur
+    #[arg(long, value_enum, default_value = "figure2")]
+    plan: Plan,
+    /// How long faults occur in each run, in simulated time
+    #[arg(long, value_name = "TIME", default_value = "1m", value_parser = length)]
+    length: u64,
+    /// Whom the faults end for. The cluster then has 20 simulated seconds to recover
+    #[arg(long, value_enum, default_value = "drawn")]
+    ending: Ending,
+    /// Number of servers, 1 to 9 [default: drawn from the seed]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
+    pub servers: Option<u8>,
+    /// Turn this rule off (`wavetank rules` lists them); can be repeated
+    #[arg(long, value_name = "RULE", value_delimiter = ',')]
+    off: Vec<Rule>,
+    /// Restrict the runs to Figure 2 of the paper, with one entry per AppendEntries
+    #[arg(long)]
+    pub paper: bool,
+    /// Continue after a violation, and count the runs that have one
+    #[arg(long)]
+    all: bool,
+    /// Number of threads [default: one per core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    pub threads: Option<u16>,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
+    /// Write the recording of the first run with a violation to this file
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
+    /// Write the recording of the first run without a violation to this file
+    #[arg(long, value_name = "FILE")]
+    keep: Option<PathBuf>,
+    /// First turn this rule off, and go on only if that is found [default rule: oneVotePerTerm]
+    #[arg(long, value_name = "RULE", num_args = 0..=1, default_missing_value = "oneVotePerTerm")]
+    pub canary: Option<Rule>,
+    /// End with 0 also if a property was violated, so that a job engine does not take it for a failure
+    #[arg(long)]
+    pub finds_ok: bool,
+    /// Run a campaign: keep the results of the shard as a file in this folder, and continue it if it is there. `wavetank
+    /// merge` adds the files up
+    #[arg(long, value_name = "DIR", conflicts_with_all = ["out", "keep", "json"])]
+    out_dir: Option<PathBuf>,
+    /// In a campaign, stop a run after this much real time, and count it as a find
+    #[arg(long, value_name = "TIME", value_parser = wait, default_value = "10m", requires = "out_dir")]
+    pub run_limit: Duration,
+    /// In a campaign, how often the file is written
+    #[arg(long, value_name = "TIME", value_parser = wait, default_value = "1m", requires = "out_dir")]
+    pub save_every: Duration,
+}
+
+const AFTER: &str = "\
+A seed gives the same run only within one version of wavetank, which the output names. --out keeps the run itself.";
+
+/// Printed beside seeds, which give the same runs only within one version.
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Plan {
+    /// Crashes, partitions, lost and duplicated messages: what Figure 2 has to survive
+    Figure2,
+    /// The same and torn writes and clock drift, with membership changes, transfers, snapshots and reads
+    All,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Ending {
+    /// All servers or a majority, drawn from the seed
+    Drawn,
+    /// All servers: links, servers and disks work again
+    Healed,
+    /// A random majority; all other faults stay
+    Majority,
+    /// Nobody: the run ends while faults occur
+    Never,
+}
+
+impl Ending {
+    fn of_storms(self) -> wavetank::explore::Ending {
+        match self {
+            Ending::Drawn => wavetank::explore::Ending::Drawn,
+            Ending::Healed => wavetank::explore::Ending::Healed,
+            Ending::Majority => wavetank::explore::Ending::Majority,
+            Ending::Never => wavetank::explore::Ending::Never,
+        }
+    }
+}
+
+impl FuzzArgs {
+    /// Returns the fuzzer's configuration for these seeds.
+    pub fn hunt(&self, seeds: Range<u64>) -> Hunt {
+        Hunt {
+            plan: match self.plan {
+                Plan::Figure2 => FaultPlan::Figure2,
+                Plan::All => FaultPlan::All,
+            },
+            servers: self.servers.unwrap_or(0),
+            until_us: self.length,
+            ending: self.ending.of_storms(),
+            off: Rules::without(&self.off),
+            all: self.all,
+            stop: interrupt::heeded(),
+            ..Hunt::new(seeds)
+        }
+    }
+
+    /// Applies `--paper` to a run's options.
+    pub fn restrict(&self, options: &mut Options) {
+        if self.paper {
+            *options = options.clone().restricted_to_paper();
+        }
+    }
+
+    /// Whether the time of `--budget` has run out.
+    pub fn is_over(&self) -> bool {
+        self.budget.is_some_and(|end| Instant::now() >= end)
+    }
+
+    /// Returns the seeds of this shard. Without `--seeds`, the range starts at a random seed and is
+    /// open-ended.
+    fn part(&self) -> Range<u64> {
+        match &self.seeds {
+            Some(seeds) => shard_seeds(seeds, self.shard),
+            // `RandomState` is std's source of randomness. Halving the number leaves room for the seeds after
+            // it.
+            None => RandomState::new().hash_one(0) >> 1..u64::MAX,
+        }
+    }
+}
+
+pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
+    if arguments.out.is_some() && arguments.out == arguments.keep {
+        return Err(CliError::Message(
+            "--out and --keep name the same file. Choose two different files.".into(),
+        ));
+    }
+
+    // A recording can't be longer than `RUN_US_MAX`, so a longer run could not be replayed.
+    let ending_us = if let Ending::Never = arguments.ending { 0 } else { ENDING_US };
+    if arguments.length + ending_us > RUN_US_MAX {
+        return Err(CliError::Message(format!(
+            "--length: a run continues for {} s after its faults, and can last at most {} s in all. Use {}s or less, or \
+             --ending never.",
+            ending_us / 1_000_000,
+            RUN_US_MAX / 1_000_000,
+            (RUN_US_MAX - ending_us) / 1_000_000
+        )));
+    }
+
+    let seeds = arguments.part();
+    if let Some(folder) = &arguments.out_dir {
+        return work(arguments, folder, seeds);
+    }
+
+    canary(arguments, seeds.start)?;
+    let mut config = arguments.hunt(seeds);
+    let restrict = |options: &mut Options| arguments.restrict(options);
+    let mut result = hunt(&config, threads(arguments.threads), restrict, watch(&config, arguments.budget));
+    if arguments.seeds.is_none() && arguments.is_over() {
+        // Without `--seeds`, running out of time is the normal end.
+        config.seeds.end = config.seeds.start + result.runs;
+        result.cancelled = false;
+    }
+
+    let words =
+        if arguments.json { json(&config, arguments, &result) } else { told(&config, arguments, &result) };
+    // Where one of them goes to standard output, the words do not.
+    let beside = [&arguments.out, &arguments.keep].into_iter().flatten().find(|path| is_standard(path));
+    say_beside(&words, beside.map(PathBuf::as_path))?;
+    for (run, path) in [(&result.first, &arguments.out), (&result.held, &arguments.keep)] {
+        if let (Some(run), Some(path)) = (run, path) {
+            arguments.saving.save(&run.recording, path)?;
+        }
+    }
+
+    Ok(match result {
+        Report { cancelled: true, .. } if interrupt::asked() => CliOutcome::Interrupted,
+        Report { hits: 1.., .. } if !arguments.finds_ok => CliOutcome::Negative,
+        Report { cancelled: true, .. } => CliOutcome::LimitReached,
+        _ => CliOutcome::Success,
+    })
+}
+
+/// Returns a callback that shows progress, and stops the fuzzer at the deadline.
+fn watch(config: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
+    let of = config.seeds.end - config.seeds.start;
+    let (mut progress, begun) = (ProgressLine::new(), Instant::now());
+    move |report| {
+        progress.show(|| how_far((report.runs, report.runs, of), begun.elapsed(), report.hits, until));
+        until.is_none_or(|until| Instant::now() < until)
+    }
+}
+
+/// Returns the command line that repeats the run of one seed.
+fn again(arguments: &FuzzArgs, seed: u64) -> String {
+    let mut text = format!("wavetank fuzz --seeds {seed}..{}", seed.saturating_add(1));
+    if let Plan::All = arguments.plan {
+        text.push_str(" --plan all");
+    }
+    let length = arguments.length;
+    let _ = match (length % 1_000_000, length % 1000) {
+        (0, _) => write!(text, " --length {}s", length / 1_000_000),
+        (_, 0) => write!(text, " --length {}ms", length / 1000),
+        _ => write!(text, " --length {length}us"),
+    };
+    if let Some(ending) = arguments.ending.to_possible_value().filter(|ending| ending.get_name() != "drawn") {
+        let _ = write!(text, " --ending {}", ending.get_name());
+    }
+    if let Some(servers) = arguments.servers {
+        let _ = write!(text, " --servers {servers}");
+    }
+    for rule in &arguments.off {
+        let _ = write!(text, " --off {rule}");
+    }
+    if arguments.paper {
+        text.push_str(" --paper");
+    }
+    text
+}
+
+/// Formats the result as text: the verdict, and then statistics.
+fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
+    let seeds = &config.seeds;
+    let mut text = format!(
+        "Seeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.\n",
+        seeds.start,
+        seeds.end,
+        count(result.runs, "run"),
+        count(result.simulated_us / 60_000_000, "simulated minute")
+    );
+    if result.cancelled {
+        let _ = writeln!(
+            text,
+            "{}, with {} left.",
+            if interrupt::asked() { "Stopped by Ctrl-C" } else { "The time was up" },
+            count(seeds.end - seeds.start - result.runs, "seed")
+        );
+    }
+    for (what, times) in result.counts.iter().filter(|(_, times)| *times > 0) {
+        let _ = writeln!(text, "{times:>12} {what}");
+    }
+    if let Some(run) = &result.held
+        && arguments.keep.is_some()
+    {
+        let _ = writeln!(text, "All properties held with seed {}. Its recording is kept.", run.seed);
+    } else if arguments.keep.is_some() {
+        text.push_str("There was no run without a violation, so none is kept.\n");
+    }
+    let Some(hit) = &result.first else {
+        text.push_str(if result.runs > 0 { "All properties held.\n" } else { "" });
+        return text;
+    };
+    if arguments.all {
+        let first = result.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
+        let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", result.hits, all(first));
+    }
+    let _ = writeln!(text, "Seed {} (wavetank {VERSION}):", hit.seed);
+    for (violation, events) in witness(&hit.recording) {
+        text.push_str(&broken(&violation, &events));
+    }
+    let _ = writeln!(text, "To repeat it: {}", again(arguments, hit.seed));
+    text.push_str("Another version may make another run of this seed. --out FILE keeps the run itself.\n");
+    text
+}
+
+/// The output of `fuzz --json`.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Line<'a> {
+    format: &'static str,
+    version: u32,
+    /// The program's version, within which the seeds give these runs.
+    wavetank: &'static str,
+    semantics: u32,
+    seeds: [String; 2],
+    plan: FaultPlan,
+    length_us: u64,
+    ending: wavetank::explore::Ending,
+    servers: Option<u8>,
+    off: Rules,
+    paper: bool,
+    runs: u64,
+    simulated_us: u64,
+    counts: &'a Counts,
+    hits: u64,
+    /// Whether Ctrl-C or `--budget` stopped the fuzzer before the last seed.
+    interrupted: bool,
+    violations: &'a BTreeMap<Property, u64>,
+    /// The first seed whose run violated no property.
+    held: Option<String>,
+    first: Option<First<'a>>,
+}
+
+#[derive(Serialize)]
+struct First<'a> {
+    seed: String,
+    violation: Option<&'a Violation>,
+    again: String,
+}
+
+fn json(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
+    let line = Line {
+        format: "wavetank-fuzz",
+        version: 1,
+        wavetank: VERSION,
+        semantics: SEMANTICS,
+        seeds: [config.seeds.start, config.seeds.end].map(|seed| seed.to_string()),
+        plan: config.plan,
+        length_us: config.until_us,
+        ending: config.ending,
+        servers: arguments.servers,
+        off: config.off,
+        paper: arguments.paper,
+        runs: result.runs,
+        simulated_us: result.simulated_us,
+        counts: &result.counts,
+        hits: result.hits,
+        interrupted: result.cancelled,
+        violations: &result.violations,
+        held: result.held.as_ref().map(|run| run.seed.to_string()),
+        first: result.first.as_ref().map(|hit| First {
+            seed: hit.seed.to_string(),
+            violation: hit.violation.as_ref(),
+            again: again(arguments, hit.seed),
+        }),
+    };
+    json_line(&line)
+}

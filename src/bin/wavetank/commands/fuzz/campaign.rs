@@ -1,0 +1,195 @@
+//! `wavetank fuzz --out-dir`: runs one shard of a fuzzing campaign, and keeps its results in a file. The
+//! process can be killed at any moment; any machine that sees the folder can resume it.
+
+use super::FuzzArgs;
+use crate::arguments::values::threads;
+use crate::campaign::shard::{Recipe, Shard, Sums};
+use crate::campaign::shard_writer::{ShardWriter, describe_shard, open_shard};
+use crate::campaign::watchdog::{AbortReason, Watchdog};
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::formatting::count;
+use crate::interrupt;
+use crate::terminal::{complain, report};
+use std::env;
+use std::ffi::OsString;
+use std::ops::Range;
+use std::path::Path;
+use std::process::{Command, exit};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
+use wavetank::explore::{Hunt, for_seeds, hunt};
+use wavetank::raft::Rule;
+use wavetank::sim::{Digest, Seed};
+use wavetank::timeline::SEMANTICS;
+
+/// The maximum simulated length of the run of seed 0, whose digest identifies a build.
+const PROBE_US: u64 = 10_000_000;
+
+/// The maximum number of runs in which `--canary` has to find its violation.
+const CANARY_RUNS: u64 = 1000;
+
+/// Runs a shard, or resumes it from its file.
+pub fn work(arguments: &FuzzArgs, folder: &Path, seeds: Range<u64>) -> CliResult {
+    let wanted =
+        Shard::new(recipe(arguments)?, arguments.seeds.clone(), arguments.shard.unwrap_or((1, 1)), &seeds);
+    let (path, mut shard) = open_shard(folder, wanted)?;
+    if shard.canary.is_none() && !shard.is_done() {
+        shard.canary = canary(arguments, shard.next())?;
+    }
+
+    let writer = ShardWriter::new(path, shard, arguments.budget);
+    let writer = Arc::new(Mutex::new(writer));
+    // Save at once, so that a random first seed survives an early kill.
+    lock(&writer).keep()?;
+
+    let watchdog = Watchdog::new(arguments.run_limit, give_up(&writer, arguments));
+    let config = arguments.hunt(0..0);
+    while !lock(&writer).shard.is_done() && go_on(arguments) {
+        go_through(arguments, &config, &writer, &watchdog);
+        let writer = &mut *lock(&writer);
+        writer.trouble.take().map_or(Ok(()), Err)?;
+        // Without `--seeds`, the shard ends at the seed where the time ran out.
+        if arguments.seeds.is_none() && arguments.is_over() {
+            writer.shard.end = Some(Seed(writer.shard.next()));
+        }
+        writer.keep()?;
+    }
+
+    let writer = &*lock(&writer);
+    report(&describe_shard(&writer.path, &writer.shard))?;
+    Ok(match () {
+        () if interrupt::asked() => CliOutcome::Interrupted,
+        () if writer.shard.sums.hits() > 0 && !arguments.finds_ok => CliOutcome::Negative,
+        () if !writer.shard.is_done() => CliOutcome::LimitReached,
+        () => CliOutcome::Success,
+    })
+}
+
+fn go_on(arguments: &FuzzArgs) -> bool {
+    !arguments.is_over() && !interrupt::asked()
+}
+
+/// Collects everything besides the seed that determines a run.
+fn recipe(arguments: &FuzzArgs) -> Result<Recipe, CliError> {
+    let config = arguments.hunt(0..1);
+    let probe = Hunt { until_us: config.until_us.min(PROBE_US), ..config.clone() };
+    let result = hunt(&probe, 1, |options| arguments.restrict(options), |_| true);
+
+    let mut digest = Digest::default();
+    if let Some(run) = result.first.or(result.held) {
+        digest.bytes(run.recording.to_json().as_bytes());
+    }
+    result.counts.iter().for_each(|(_, times)| digest.word(times));
+    if result.cancelled {
+        return Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into()));
+    }
+
+    Ok(Recipe {
+        wavetank: env!("CARGO_PKG_VERSION").into(),
+        semantics: SEMANTICS,
+        digest: digest.to_string(),
+        plan: config.plan,
+        length_us: config.until_us,
+        ending: config.ending,
+        servers: arguments.servers,
+        off: config.off,
+        paper: arguments.paper,
+        guest: false,
+    })
+}
+
+/// Checks that the campaign can find bugs at all: with the rule of `--canary` off, some run has to violate a
+/// property.
+pub fn canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, CliError> {
+    let Some(rule) = arguments.canary else { return Ok(None) };
+    let config = arguments.hunt(from..from.saturating_add(CANARY_RUNS));
+    if !config.off.is_on(rule) {
+        return Err(CliError::Message(format!("--canary: ‘{rule}’ is off anyway. Choose another rule.")));
+    }
+
+    let off = config.off.set(rule, false);
+    let config = Hunt { off, all: false, ..config };
+    let result = hunt(&config, threads(arguments.threads), |options| arguments.restrict(options), |_| true);
+    match result.hits {
+        _ if result.cancelled => Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into())),
+        0 => Err(CliError::Message(format!(
+            "--canary: this campaign is blind. {} with the rule ‘{rule}’ off violated no property, so it would mean \
+             nothing if no other violation was found. Use longer runs (--length), another --plan, or another rule.",
+            count(result.runs, "run")
+        ))),
+        _ => Ok(Some(rule)),
+    }
+}
+
+fn lock(writer: &Mutex<ShardWriter>) -> MutexGuard<'_, ShardWriter> {
+    writer.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Runs the remaining seeds, until the time is up, Ctrl-C is pressed, or the shard can't be saved.
+fn go_through(arguments: &FuzzArgs, config: &Hunt, writer: &Arc<Mutex<ShardWriter>>, watchdog: &Watchdog) {
+    let (seeds, given_up) = {
+        let shard = &lock(writer).shard;
+        (shard.next()..shard.end.map_or(u64::MAX, |end| end.0), shard.given_up.clone())
+    };
+    let run = |seed: u64| {
+        if let Some((_, why)) = given_up.iter().find(|(lost, _)| lost.0 == seed) {
+            return Some(Sums::lost(seed, why.clone()));
+        }
+        watchdog.during(seed, || {
+            let one = Hunt { seeds: seed..seed + 1, ..config.clone() };
+            let result = hunt(&one, 1, |options| arguments.restrict(options), |_| true);
+            // A cancelled run is incomplete, so it is not counted.
+            (!result.cancelled).then(|| Sums::of(result))
+        })
+    };
+
+    for_seeds(seeds, threads(arguments.threads), run, |_, sums| {
+        sums.is_some_and(|sums| lock(writer).take(sums, arguments.save_every)) && go_on(arguments)
+    });
+}
+
+/// Returns the handler for a run that panics or hangs. It records the seed in the shard, and restarts the
+/// program.
+fn give_up(
+    writer: &Arc<Mutex<ShardWriter>>,
+    arguments: &FuzzArgs,
+) -> impl Fn(u64, AbortReason) + Send + Sync + use<> {
+    let writer = Arc::clone(writer);
+    let until = arguments.budget;
+    move |seed, why| {
+        let writer = &mut *lock(&writer);
+        let what = match &why {
+            AbortReason::Panic(place) => format!("panicked at {place}"),
+            AbortReason::TimeLimit => "took longer than --run-limit".into(),
+        };
+        complain(&format!("the run of seed {seed} {what}. It counts as a find, and the others go on."));
+
+        writer.shard.given_up.push((Seed(seed), why));
+        if let Err(CliError::Message(why)) = writer.keep() {
+            complain(&why);
+            exit(2);
+        }
+
+        let mut words: Vec<OsString> = env::args_os().skip(1).collect();
+        if let Some(until) = until {
+            let left = until.saturating_duration_since(Instant::now()).as_millis().max(1);
+            words.extend(["--budget".into(), format!("{left}ms").into()]);
+        }
+        start_again(&words)
+    }
+}
+
+/// Replaces this process with a new one, which is the only way to end a stuck thread.
+fn start_again(words: &[OsString]) -> ! {
+    let mut again = Command::new(env::current_exe().unwrap_or_else(|_| "wavetank".into()));
+    again.args(words);
+    #[cfg(unix)]
+    let why = std::os::unix::process::CommandExt::exec(&mut again);
+    #[cfg(not(unix))]
+    let why = match again.status() {
+        Ok(status) => exit(status.code().unwrap_or(2)),
+        Err(why) => why,
+    };
+    complain(&format!("the program can't start itself again ({why}). Start it again, and it goes on."));
+    exit(2)
+}

@@ -1,0 +1,145 @@
+//! `wavetank grade`: grades the files that students have handed in for a lesson.
+
+use crate::builtin_lessons::lesson_text;
+use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
+use crate::output_file::{not_over, write_bytes};
+use crate::terminal::{complain, report};
+use clap::Args;
+use std::fs;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use wavetank::grading::{ARCHIVE_MAX, Class, FILES_MAX, Report, ReportFormat, workbook};
+use wavetank::i18n::say;
+
+#[derive(Args)]
+#[command(after_help = AFTER)]
+pub struct GradeArgs {
+    /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+    /// The lesson that was to be done: its file, or the name of a built-in one, such as votes
+    #[arg(long, value_name = "LESSON")]
+    assignment: PathBuf,
+    /// Where students opened the lesson, such as course/week2/quiz.md [default: by its place below a course.md]
+    #[arg(long)]
+    address: Option<String>,
+    /// How to print the result
+    #[arg(long, value_enum, default_value = "table")]
+    format: ReportFormat,
+    /// Also write the grades as a workbook for Excel, such as grades.xlsx
+    #[arg(long, value_name = "FILE")]
+    xlsx: Option<PathBuf>,
+}
+
+const AFTER: &str = "\
+Right answers and reached goals are not read from the files: each run is replayed. Answers to predictions can't be \
+checked in this way; a file that was edited since it was saved is reported.";
+
+pub fn grade(arguments: &GradeArgs) -> CliResult {
+    let lesson = &arguments.assignment;
+    // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
+    let file = std::path::absolute(lesson).ok().filter(|file| file.is_file());
+    let class = Class::new(&file.as_ref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
+    let mut class = class.map_err(|why| file_error(lesson, why))?;
+    if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
+        class.set_address(&address);
+    }
+
+    read_class(&mut class, &arguments.files)?;
+    let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
+    let Report { text, warnings, is_complete, .. } = class.report(arguments.format, &name);
+    warnings.iter().for_each(|warning| complain(warning));
+    let no_files =
+        || CliError::Message("no .json file is there. Name the folder with the learners' files.".into());
+    let text = text.ok_or_else(no_files)?;
+
+    if let Some(path) = &arguments.xlsx {
+        arguments.files.iter().chain([lesson]).try_for_each(|input| not_over(path, input))?;
+        write_bytes(path, &workbook(&class.table()))?;
+    }
+    report(&text)?;
+    Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
+}
+
+/// Where `wavetank course` publishes a lesson, if it lies below a course's outline.
+fn address_in_course(file: &Path) -> Option<String> {
+    let folder = fs::canonicalize(file.parent()?).ok()?;
+    let course = folder.ancestors().find(|folder| folder.join("course.md").is_file())?;
+    let below = folder.strip_prefix(course).ok()?.join(file.file_name()?);
+    Some(format!("course/{}", below.to_string_lossy()))
+}
+
+fn read_class(class: &mut Class, paths: &[PathBuf]) -> Result<(), CliError> {
+    if let [archive] = paths
+        && is_archive(archive)
+    {
+        if size(archive) > ARCHIVE_MAX {
+            return Err(file_error(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
+        }
+        let bytes = fs::read(archive).map_err(|why| read_error(archive, &why))?;
+        return class.add_archive(&bytes, &|_| ()).map_err(|why| file_error(archive, why));
+    }
+    for (name, path) in listed(paths)? {
+        let read = || read(&path).map_err(|why| say!("grade-unreadable", why = why.to_string()));
+        class.add(&name, size(&path), &read).map_err(|why| CliError::Message(why.into()))?;
+    }
+    Ok(())
+}
+
+fn is_archive(path: &Path) -> bool {
+    path.is_file() && path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
+}
+
+fn size(path: &Path) -> u64 {
+    fs::metadata(path).map_or(0, |metadata| metadata.len())
+}
+
+/// A pipe has no size, so reading has its own limit.
+fn read(path: &Path) -> std::io::Result<Vec<u8>> {
+    let file: Box<dyn Read> =
+        if path == Path::new("-") { Box::new(std::io::stdin()) } else { Box::new(fs::File::open(path)?) };
+    let mut bytes = Vec::new();
+    file.take(ARCHIVE_MAX).read_to_end(&mut bytes).map(|_| bytes)
+}
+
+/// All files, each with its path below its argument, or with its whole path where that alone tells files apart.
+fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, CliError> {
+    let slashed = |path: &Path| path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+    let mut files = Vec::new();
+    for path in paths {
+        let (folder, mut below) =
+            (if path.is_dir() { path } else { path.parent().unwrap_or(path) }, Vec::new());
+        walk(path, &mut below)?;
+        let name = |file: &Path| match file.strip_prefix(path) {
+            Ok(rest) if path.is_dir() => slashed(rest),
+            // A file that is named by itself is meant as progress, whatever its ending.
+            _ => {
+                let name = Path::new(file.file_name().unwrap_or_default());
+                slashed(&if is_archive(file) { name.into() } else { name.with_extension("json") })
+            }
+        };
+        files.extend(below.into_iter().map(|file| (name(&file), file, folder)));
+    }
+    files.sort();
+    if files.windows(2).any(|pair| pair[0].0 == pair[1].0) {
+        files.iter_mut().for_each(|(name, _, folder)| *name = slashed(&folder.join(&name)));
+    }
+    files.sort_by(|one, other| one.1.cmp(&other.1));
+    Ok(files.into_iter().map(|(name, path, _)| (name, path)).collect())
+}
+
+fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
+    if !path.is_dir() {
+        files.push(path.into());
+        return Ok(());
+    }
+    for entry in fs::read_dir(path).map_err(|why| read_error(path, &why))? {
+        let below = entry.map_err(|why| read_error(path, &why))?.path();
+        if files.len() > FILES_MAX {
+            return Err(file_error(path, say!("grade-too-many", most = FILES_MAX)));
+        }
+        // A link to a folder may lead in a circle. It gets a row, as any file that can't be read.
+        if below.is_symlink() || below.ends_with(".git") { files.push(below) } else { walk(&below, files)? }
+    }
+    Ok(())
+}

@@ -1,0 +1,163 @@
+//! `wavetank lesson`: checks, lists and exports lessons, and finds the fewest moves that solve a challenge.
+
+use crate::arguments::search_limits::{Limits, end, look};
+use crate::builtin_lessons::{lesson_text, lessons};
+use crate::commands::search::tell;
+use crate::exit::{CliOutcome, CliResult, file_error};
+use crate::terminal::report;
+use clap::{Args, Subcommand};
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+use wavetank::learn::lesson::{
+    Flaw, Lesson, Script, judge_presented, parse, parse_presented, shorten, without_solutions,
+};
+use wavetank::timeline::Run;
+
+#[derive(Args)]
+pub struct LessonArgs {
+    #[command(subcommand)]
+    what: What,
+}
+
+#[derive(Subcommand)]
+enum What {
+    /// Play lessons in the simulator: do solutions reach the goals, and do predictions come true?
+    Check {
+        /// Lesson files (`wavetank help lessons` describes them), or names of built-in lessons
+        #[arg(value_name = "FILE", required = true)]
+        files: Vec<PathBuf>,
+        /// Print the cluster's state in each step: as it opens, after the predicted event, and after each solution
+        #[arg(long)]
+        states: bool,
+    },
+    /// Find the par of a challenge: the shortest run that reaches its goals
+    Par {
+        /// Lesson file, or the name of a built-in lesson
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[command(flatten)]
+        limits: Limits,
+    },
+    /// List the built-in lessons
+    List,
+    /// Print a lesson, to adapt it or to hand it out
+    Export {
+        /// Lesson file, or the name of a built-in lesson
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        /// Print the students' copy, without right answers, reasons and solutions
+        #[arg(long)]
+        no_solutions: bool,
+    },
+}
+
+pub fn lesson(arguments: &LessonArgs) -> CliResult {
+    match &arguments.what {
+        What::Check { files, states } => check(files, *states),
+        What::Par { file, limits } => par(file, limits),
+        What::List => {
+            let lines = lessons().into_iter().map(|(name, title)| format!("{name:18} {title}\n"));
+            report(&lines.collect::<String>()).map(|()| CliOutcome::Success)
+        }
+        What::Export { file, no_solutions } => export(file, *no_solutions),
+    }
+}
+
+fn export(file: &Path, no_solutions: bool) -> CliResult {
+    let mut text = lesson_text(file)?;
+    if no_solutions {
+        text = without_solutions(&text).map_err(|flaws| file_error(file, &flaws[0]))?;
+    }
+    report(&text).map(|()| CliOutcome::Success)
+}
+
+fn par(file: &Path, limits: &Limits) -> CliResult {
+    let text = lesson_text(file)?;
+    let lesson = parse(&text).map_err(|flaws| file_error(file, flaws[0].to_string()))?;
+    if lesson.par.is_some_and(|par| !par.proven) {
+        return shortest_known(file, &text, &lesson);
+    }
+
+    let (start, quest) = lesson.quest().map_err(|flaw| file_error(file, flaw.to_string()))?;
+    let found = look(&limits.apply(quest));
+    let Some(steps) = &found.run else {
+        report("Not found within these limits.\n")?;
+        return Ok(end(found.ended));
+    };
+
+    let mut output = format!("par: {}\n", steps.len());
+    tell(start, &[], limits.grain(), steps, &mut output)?;
+    report(&output)?;
+    Ok(CliOutcome::Success)
+}
+
+/// Shortens the lesson's own solutions, and prints the best one.
+fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CliResult {
+    let step = lesson.first_task();
+    let task = lesson.task(step).map_err(|flaw| file_error(file, flaw.to_string()))?;
+    let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
+    let best = shortened.min_by_key(|(par, _)| par.gestures);
+    let (par, script) = best.ok_or_else(|| {
+        file_error(file, "no solution reaches the goals. Run `wavetank lesson check`.".to_owned())
+    })?;
+
+    let commands: Vec<&str> =
+        script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
+    report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
+    Ok(CliOutcome::Success)
+}
+
+fn check(files: &[PathBuf], states: bool) -> CliResult {
+    let (mut output, mut good) = (String::new(), true);
+    for path in files {
+        let text = lesson_text(path)?;
+        let flaws = flaws(&text);
+        good &= flaws.is_empty();
+
+        let name = path.display();
+        // Writing to a string never fails.
+        for Flaw { line, what } in &flaws {
+            let _ = writeln!(output, "{name}:{line}: {what}");
+        }
+        if let Some(lesson) = parse(&text).ok().filter(|_| states) {
+            output.push_str(&told(&lesson));
+        }
+        if flaws.is_empty() {
+            let _ = writeln!(output, "{name}: good");
+        }
+    }
+
+    report(&output)?;
+    Ok(if good { CliOutcome::Success } else { CliOutcome::Negative })
+}
+
+/// Returns a lesson's syntax errors, or else the errors found by playing it.
+fn flaws(text: &str) -> Vec<Flaw> {
+    parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown))
+}
+
+/// Lists the cluster's state at each step of a lesson, for `--states`.
+fn told(lesson: &Lesson) -> String {
+    let mut words = String::new();
+    for (number, step) in lesson.steps.iter().enumerate() {
+        // A step that can't be opened is reported among the lesson's errors.
+        let Ok(mut run) = lesson.opening(number) else { continue };
+        let mut tell = |what: &str, run: &Run| {
+            let at_ms = run.world().now_us() / 1000;
+            let _ = writeln!(words, "  step {}, {what}: {} ({at_ms} ms)", number + 1, run.shorthand());
+        };
+        tell("opens", &run);
+        if step.question.as_ref().is_some_and(|question| question.then.is_some()) {
+            let _ = step.happen(&mut run);
+            tell("predicted", &run);
+        }
+
+        let ways = |name, ways: &[Script]| ways.iter().map(|way| (name, way.clone())).collect::<Vec<_>>();
+        for (name, way) in [ways("solution", &step.solutions), ways("wrong way", &step.wrong_ways)].concat() {
+            let mut run = run.clone();
+            let _ = way.perform(&mut run);
+            tell(name, &run);
+        }
+    }
+    words
+}

@@ -1,0 +1,203 @@
+//! `wavetank measure`: an experiment on all cores.
+
+use crate::arguments::values::threads;
+use crate::exit::{CliError, CliOutcome, CliResult, file_error};
+use crate::formatting::json_line;
+use crate::interrupt;
+use crate::output_file::{is_standard, say_beside, write};
+use crate::progress::ProgressLine;
+use crate::terminal::report;
+use clap::Args;
+use serde::Serialize;
+use serde_json::Number;
+use std::path::{Path, PathBuf};
+use wavetank::explore::measure::{Curve, Distribution, Experiment, Results, Statistic, preset_names};
+
+#[derive(Args)]
+#[command(after_help = list_presets())]
+pub struct MeasureArgs {
+    /// failover, commit, availability, or a preset
+    experiment: String,
+    /// Compare up to six values of a parameter, as in election=150-155,150-300
+    #[arg(long, value_name = "NAME=VALUES")]
+    vary: Option<String>,
+    /// Set a parameter in all settings, as in latency=30-40; can be repeated
+    #[arg(long, value_name = "NAME=VALUE")]
+    set: Vec<String>,
+    /// Runs of each setting, at most 1000000 [default: 1000, or the preset's]
+    #[arg(long, value_name = "N")]
+    trials: Option<String>,
+    /// The first seed [default: 1]
+    #[arg(long, value_name = "N")]
+    seed: Option<String>,
+    /// Print the result as JSON
+    #[arg(long)]
+    json: bool,
+    /// Write every run's value as CSV
+    #[arg(long, value_name = "FILE")]
+    csv: Option<PathBuf>,
+    /// Write the plot as SVG
+    #[arg(long, value_name = "FILE")]
+    svg: Option<PathBuf>,
+    /// Write the worst run, which opens on the page just before the moment that matters
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Number of threads [default: one per core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+}
+
+fn list_presets() -> String {
+    let presets: Vec<&str> = preset_names().collect();
+    format!(
+        "Presets: {}\n\nTimes are in milliseconds. `wavetank help experiments` lists the parameters.",
+        presets.join(", ")
+    )
+}
+
+impl MeasureArgs {
+    fn read_experiment(&self) -> Result<Experiment, CliError> {
+        let flags = [("vary", &self.vary), ("trials", &self.trials), ("seed", &self.seed)];
+        let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
+        let lines: Vec<String> =
+            [self.experiment.clone()].into_iter().chain(self.set.clone()).chain(flags).collect();
+        Experiment::parse(&lines.join("\n")).map_err(|why| CliError::Message(why.to_string()))
+    }
+
+    /// The file that goes to standard output, if one does. No two results may go to one place.
+    fn find_standard_output(&self) -> Result<Option<&Path>, CliError> {
+        let paths: Vec<&Path> =
+            [&self.csv, &self.svg, &self.out].into_iter().filter_map(Option::as_deref).collect();
+        let standard = paths.iter().copied().find(|path| is_standard(path));
+        let shared = (1..paths.len()).find(|at| paths[..*at].contains(&paths[*at])).map(|at| paths[at]);
+        match shared.or(standard.filter(|_| self.json)) {
+            Some(path) => {
+                Err(file_error(path, "two results would be written there. Give each a file of its own."))
+            }
+            None => Ok(standard),
+        }
+    }
+}
+
+pub fn measure(arguments: &MeasureArgs) -> CliResult {
+    let (experiment, standard) = (arguments.read_experiment()?, arguments.find_standard_output()?);
+
+    interrupt::heeded();
+    let mut progress = ProgressLine::new();
+    let results = Results::new(experiment).complete(threads(arguments.threads), |results| {
+        let (done, all) = results.progress();
+        progress.show(|| format!("{done} of {all} runs"));
+        !interrupt::asked()
+    });
+    drop(progress);
+
+    let distributions: Vec<Distribution> = results.curves().iter().map(Curve::distribution).collect();
+    let words = match arguments.json {
+        true => json_line(&summarise(&results, &distributions)),
+        false => tabulate(&results, &distributions),
+    };
+    say_beside(&words, standard)?;
+    let save = |path: &Path, text: String| {
+        if is_standard(path) { report(&text) } else { write(path, &text) }
+    };
+    arguments.csv.iter().try_for_each(|path| save(path, results.to_csv()))?;
+    arguments.svg.iter().try_for_each(|path| save(path, results.to_svg()))?;
+    if let Some(path) = &arguments.out {
+        record_worst(&results, &distributions).into_iter().try_for_each(|run| save(path, run))?;
+    }
+    Ok(if results.is_complete() { CliOutcome::Success } else { CliOutcome::Interrupted })
+}
+
+/// Returns the worst trial of all settings as a JSON document that the page opens.
+fn record_worst(results: &Results, distributions: &[Distribution]) -> Option<String> {
+    let begun = distributions.iter().enumerate().filter(|(_, it)| it.count() > 0);
+    let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(Statistic::Worst))?;
+    let rank = distribution.rank(Statistic::Worst);
+    let run = results.replay(curve, distribution.get(rank)?.trial)?;
+    Some(run.to_document(&results.describe(curve, distribution, rank)?.to_string()).to_json() + "\n")
+}
+
+fn tabulate(results: &Results, distributions: &[Distribution]) -> String {
+    let (experiment, metric) = (results.experiment(), results.experiment().metric());
+    let head = ["setting", "mean", "median", "99%", "worst", "its seed", "unfinished"].map(String::from);
+    let row = |(curve, it): (&Curve, &Distribution)| {
+        let worst = it.get(it.rank(Statistic::Worst))?;
+        let mean = it.mean().map_or("unknown".into(), |mean| metric.rounded(mean).into());
+        let [median, p99] =
+            [Statistic::Median, Statistic::P99].map(|of| metric.describe(it.value(of)).into());
+        let (seed, unfinished) = (experiment.seed(worst.trial).to_string(), it.unfinished().to_string());
+        Some([curve.name(), mean, median, p99, metric.describe(worst.value).into(), seed, unfinished])
+    };
+    let rows: Vec<[String; 7]> =
+        [head].into_iter().chain(results.curves().iter().zip(distributions).filter_map(row)).collect();
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let line = |row: &[String; 7]| {
+        let numbers: String = (1..row.len()).map(|at| format!("  {:>1$}", row[at], width(at))).collect();
+        format!("{:<1$}{numbers}\n", row[0], width(0))
+    };
+
+    let (done, all) = results.progress();
+    let ending = match results.finding().filter(|_| done == all) {
+        Some(finding) => finding.into(),
+        None => format!("Stopped by Ctrl-C after {done} of {all} runs."),
+    };
+    format!(
+        "{}\n{}\n\n{}\n{ending}\n",
+        results.title(),
+        results.conditions(),
+        rows.iter().map(line).collect::<String>()
+    )
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct MeasureSummary {
+    format: &'static str,
+    version: u32,
+    experiment: String,
+    metric: &'static str,
+    unit: &'static str,
+    first_seed: String,
+    complete: bool,
+    settings: Vec<SettingSummary>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct SettingSummary {
+    setting: String,
+    trials: usize,
+    unfinished: usize,
+    mean: Option<Number>,
+    best: Option<Number>,
+    median: Option<Number>,
+    p99: Option<Number>,
+    worst: Option<Number>,
+    worst_seed: Option<String>,
+}
+
+fn summarise(results: &Results, distributions: &[Distribution]) -> MeasureSummary {
+    let (experiment, metric) = (results.experiment(), results.experiment().metric());
+    let number = |value: Option<u32>| metric.exact(value?).parse().ok();
+    let setting = |(curve, it): (&Curve, &Distribution)| SettingSummary {
+        setting: curve.name(),
+        trials: it.count(),
+        unfinished: it.unfinished(),
+        mean: number(it.mean()),
+        best: number(it.value(Statistic::Best)),
+        median: number(it.value(Statistic::Median)),
+        p99: number(it.value(Statistic::P99)),
+        worst: number(it.value(Statistic::Worst)),
+        worst_seed: it.get(it.rank(Statistic::Worst)).map(|worst| experiment.seed(worst.trial).to_string()),
+    };
+    MeasureSummary {
+        format: "wavetank-measure",
+        version: 1,
+        experiment: experiment.expanded(),
+        metric: metric.name(),
+        unit: metric.unit(),
+        first_seed: experiment.seed(0).to_string(),
+        complete: results.is_complete(),
+        settings: results.curves().iter().zip(distributions).map(setting).collect(),
+    }
+}

@@ -1,0 +1,49 @@
+//! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
+
+use crate::exit::{CliOutcome, CliResult, file_error, write_error};
+use crate::formatting::quoted;
+use crate::output_file::write;
+use crate::terminal::report;
+use clap::{Args, ValueEnum};
+use std::fs;
+use std::path::PathBuf;
+
+#[derive(Args)]
+pub struct NewArgs {
+    /// The language of your server
+    language: Language,
+    /// Where to put the two files
+    #[arg(value_name = "DIR", default_value = ".")]
+    folder: PathBuf,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Language {
+    #[value(alias = "py")]
+    Python,
+    #[value(alias = "js")]
+    Javascript,
+}
+
+pub fn new(NewArgs { language, folder }: &NewArgs) -> CliResult {
+    let (files, interpreter) = match language {
+        Language::Python => (wavetank_guest::PYTHON, if cfg!(windows) { "python" } else { "python3" }),
+        Language::Javascript => (wavetank_guest::JAVASCRIPT, "node"),
+    };
+    let [starter, kit] = files.map(|(name, _)| folder.join(name));
+    if let Some(taken) = [&starter, &kit].into_iter().find(|path| path.symlink_metadata().is_ok()) {
+        return Err(file_error(taken, "exists already, so nothing was written. Choose another folder."));
+    }
+
+    fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
+    files.iter().try_for_each(|(name, text)| write(&folder.join(name), text))?;
+
+    let [starter, kit] =
+        [&starter, &kit].map(|path| path.strip_prefix(".").unwrap_or(path).to_string_lossy());
+    report(&format!(
+        "Wrote {starter}, which is yours, and {kit}, which it imports.\n\
+         Write the RequestVote handler first, then run:\n\n  wavetank test -- {interpreter} {}\n",
+        quoted(&starter)
+    ))?;
+    Ok(CliOutcome::Success)
+}

@@ -1,0 +1,204 @@
+//! `wavetank reach`: is there a run that leads to this state?
+
+use crate::arguments::recording::Saving;
+use crate::arguments::search_limits::{HIGHEST, Limits, bounds, end, explored, flags, look, name, size};
+use crate::commands::search::tell;
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::formatting::{count, json_line};
+use crate::terminal::complain;
+use crate::unreachable_state::unreachable;
+use clap::Args;
+use serde::Serialize;
+use std::path::PathBuf;
+use wavetank::explore::{
+    self, Answer, Ended, Found, Gesture, Grain, Search, crashed, extent, fresh, search_for,
+};
+use wavetank::raft::Rules;
+use wavetank::sim::notation::{Pattern, Shorthand};
+use wavetank::timeline::Recording;
+
+#[derive(Args)]
+pub struct ReachArgs {
+    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen
+    #[arg(value_name = "STATE")]
+    state: String,
+    /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
+    servers: Option<u8>,
+    /// Search for a shortest run [default: construct one without a search, where possible]
+    #[arg(long)]
+    shortest: bool,
+    #[command(flatten)]
+    limits: Limits,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
+    /// Write the run to this file, as a recording
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
+}
+
+pub fn reach(arguments: &ReachArgs) -> CliResult {
+    let wrong = |why: String| CliError::Message(format!("the state: {why}."));
+    let mut pattern = Pattern::parse(&arguments.state).map_err(wrong)?;
+    let rules = arguments.limits.rules();
+    if let Some(size) = arguments.servers {
+        pattern = pattern
+            .of_size(size)
+            .ok_or_else(|| wrong(format!("it has more servers than --servers {size}")))?;
+    }
+    // A rule that is off may make up for the missing servers.
+    pattern.may_be_part &= rules == Rules::ALL_ON;
+
+    let known = explore::answer(&pattern);
+    if !known.objections.is_empty() && rules == Rules::ALL_ON {
+        answer(arguments, &known, &format!("Unreachable: {}\n", unreachable(&known.objections)), None, None)?;
+        return Ok(CliOutcome::Negative);
+    }
+    if !known.objections.is_empty() && !arguments.json {
+        complain(&unreachable(&known.objections));
+    }
+
+    let crashes = crashed(&known.state).count();
+    let may_construct =
+        !arguments.shortest && rules == Rules::ALL_ON && arguments.limits.grain() == Grain::Gesture;
+    if let Some(steps) = known.steps.as_ref().filter(|_| may_construct) {
+        let output = match steps.len() + crashes {
+            0 => "This is the state of servers that have never run.\n".into(),
+            all => format!(
+                "Reached in {}. There may be a shorter run (--shortest).\n",
+                count(all as u64, "step")
+            ),
+        };
+        return found(arguments, &known, (Grain::Gesture, steps, None), output);
+    }
+
+    let within = within(arguments, &known.state).map_err(wrong)?;
+    if may_construct && !arguments.json {
+        complain(
+            "no run could be constructed, so one is searched for. That can take minutes; Ctrl-C stops it.",
+        );
+    }
+
+    let looked = look(&within);
+    let Some(steps) = &looked.run else {
+        answer(arguments, &known, &not_found(&within, &looked), None, Some(looked.ended))?;
+        return Ok(end(looked.ended));
+    };
+    let output =
+        format!("Found in {} ({}).\n", count((steps.len() + crashes) as u64, "step"), explored(&looked));
+    found(arguments, &known, (within.grain, steps, Some(looked.ended)), output)
+}
+
+/// Configures the search for the state. Fails if the state itself exceeds the limits.
+fn within(arguments: &ReachArgs, states: &[Shorthand]) -> Result<Search, String> {
+    let (term, log) = extent(states);
+    if term.max(log) > HIGHEST {
+        return Err(format!(
+            "it has term {term} and logs of {log} entries; a search can handle at most {HIGHEST}"
+        ));
+    }
+
+    let limits = &arguments.limits;
+    let search = limits.apply(Search { rules: limits.rules(), ..search_for(states, limits.grain())? });
+    let bounds = search.bounds;
+    if bounds.term_max < term || bounds.log_max < log {
+        return Err(format!(
+            "it has term {term} and a log of {}, which is beyond the limits; use --terms {term} --logs {log} or \
+             more, or leave them out",
+            if log == 1 { "1 entry".into() } else { format!("{log} entries") }
+        ));
+    }
+    Ok(search)
+}
+
+/// Replays the steps that were found, prints them, and writes the recording to `--out`.
+fn found(
+    arguments: &ReachArgs,
+    known: &Answer,
+    (grain, steps, ended): (Grain, &[Gesture], Option<Ended>),
+    mut output: String,
+) -> CliResult {
+    let states = &known.state;
+    let start = fresh(states.len() as u8, arguments.limits.rules());
+    let start = start.map_err(|why| CliError::Message(why.to_string()))?;
+    let recording = tell(start, states, grain, steps, &mut output)?.recording();
+    answer(arguments, known, &output, Some(&recording), ended)?;
+    Ok(CliOutcome::Success)
+}
+
+/// The output of `reach --json`.
+#[derive(Serialize)]
+struct Line<'a> {
+    format: &'static str,
+    version: u32,
+    state: &'a str,
+    found: bool,
+    /// The state, with omitted values filled in.
+    chosen: String,
+    objections: Vec<String>,
+    /// Why the search stopped; `None` if no search was needed.
+    ended: Option<&'static str>,
+    words: &'a str,
+    recording: Option<&'a Recording>,
+}
+
+/// Prints the result as text or JSON, and writes the recording to `--out`.
+fn answer(
+    arguments: &ReachArgs,
+    known: &Answer,
+    words: &str,
+    recording: Option<&Recording>,
+    ended: Option<Ended>,
+) -> Result<(), CliError> {
+    let found = recording.is_some();
+    // The values chosen for omitted fields go between the verdict's line and the steps.
+    let (verdict, steps) =
+        words.split_at(if found { words.find('\n').map_or(0, |end| end + 1) } else { words.len() });
+    let choices: String = known.choices.iter().map(|choice| format!("{choice}\n")).collect();
+    let words = &[verdict, &choices, steps].concat();
+
+    let line = Line {
+        format: "wavetank-reach",
+        version: 1,
+        state: &arguments.state,
+        found,
+        chosen: known.state.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / "),
+        objections: known.objections.iter().map(ToString::to_string).collect(),
+        ended: ended.map(name),
+        words,
+        recording,
+    };
+    let words = if arguments.json { json_line(&line) } else { words.to_owned() };
+    arguments.saving.deliver(&words, recording, arguments.out.as_deref())
+}
+
+/// Describes how far an unsuccessful search went, and which limits to change.
+fn not_found(within: &Search, found: &Found) -> String {
+    let steps = count(u64::from(found.progress.depth), "step");
+    let (looked, bounds) = (explored(found), bounds(within));
+    match found.ended {
+        Ended::Exhausted => {
+            let looser = flags(within, found).map_or(String::new(), |flags| flags + ", or ");
+            format!(
+                "Not found: nothing rules this state out, but no run within these limits leads to it ({bounds}; \
+                 {looked}).\nTo search further, use {looser}--grain message.\n"
+            )
+        }
+        Ended::Cancelled => format!("Stopped by Ctrl-C. Not found within {steps} ({bounds}; {looked}).\n"),
+        Ended::Steps => format!(
+            "Not found within {steps} ({bounds}; {looked}).\nA longer run may lead to it; raise --max.\n"
+        ),
+        _ => {
+            let tighter = flags(within, found)
+                .map_or(String::new(), |flags| format!(", or tighten the limits: {flags}"));
+            format!(
+                "Not found within {steps} ({bounds}; {looked}). The search used all of its memory ({}).\nTo \
+                 search further, raise --memory{tighter}.\n",
+                size(within.bytes_max)
+            )
+        }
+    }
+}

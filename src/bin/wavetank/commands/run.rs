@@ -1,0 +1,234 @@
+//! `wavetank run`: replays a recording, and reports leaders, commits and violations.
+
+use crate::arguments::recording::{Source, describe_recording_error};
+use crate::exit::{CliOutcome, CliResult, file_error, write_error};
+use crate::formatting::{count, json_line};
+use crate::interrupt;
+use crate::output_file::{OutputWriter, say_beside};
+use crate::progress::ProgressLine;
+use crate::unreachable_state::against_start;
+use clap::Args;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::io;
+use std::path::PathBuf;
+use wavetank::check::Violation;
+use wavetank::explain::{Scene, sentence};
+use wavetank::export::trace::Trace;
+use wavetank::export::{Listener, Moment, TellError, Told, tell};
+use wavetank::i18n::{Arg, all};
+use wavetank::raft::{Rule, Rules};
+use wavetank::sim::{Event, World};
+use wavetank::timeline::Recording;
+
+#[derive(Args)]
+pub struct RunArgs {
+    #[command(flatten)]
+    source: Source,
+    /// Write the trace to this file, one line of JSON per event
+    #[arg(long, value_name = "FILE")]
+    trace: Option<PathBuf>,
+    /// Print the run's digest, which is the same for equal runs
+    #[arg(long)]
+    digest: bool,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// How many terms are listed with their leaders.
+const TERMS_MAX: usize = 12;
+
+pub fn run(arguments: &RunArgs) -> CliResult {
+    let file = &arguments.source.file;
+    let recording = arguments.source.recording()?;
+    let mut sink =
+        arguments.trace.as_deref().map(|path| OutputWriter::create(Some(path), file)).transpose()?;
+
+    let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+    let mut listeners = (sink.as_mut().map(Trace::new), witness);
+    let told = tell(&recording, &mut listeners);
+    let Witness { seen, .. } = listeners.1;
+    let told = told.map_err(|why| match (why, &sink) {
+        (TellError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
+        (TellError::Listener(why), Some(sink)) => sink.trouble(&why),
+        (TellError::Listener(why), None) => write_error(file, &why),
+    })?;
+    if let Some(sink) = sink {
+        sink.finish()?;
+    }
+
+    let words =
+        if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
+    say_beside(&words, arguments.trace.as_deref())?;
+    Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
+}
+
+/// Describes the events behind each violation during a replay, while they are still in the trace.
+struct Witness {
+    end_us: u64,
+    /// For each violation, one sentence for each event that caused it.
+    seen: Vec<Vec<String>>,
+    progress: ProgressLine,
+}
+
+impl Listener for Witness {
+    fn remembers(&self) -> usize {
+        2000
+    }
+
+    fn begin(&mut self, _: &Recording, _: &World) -> io::Result<()> {
+        Ok(())
+    }
+
+    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+        while self.seen.len() < moment.checker.violations().len() {
+            let violation = &moment.checker.violations()[self.seen.len()];
+            self.seen.push(made_so_by(violation, moment));
+        }
+        let (now, end) = (moment.event.at_us, self.end_us);
+        self.progress.show(|| format!("{} of {}", Arg::Time(now), Arg::Time(end)));
+        interrupt::go_on()
+    }
+}
+
+/// Describes the events that caused a violation, oldest first. Events that have left the trace are skipped.
+fn made_so_by(violation: &Violation, moment: Moment) -> Vec<String> {
+    let scene = Scene { servers: moment.world.servers().len() as u8, trace: moment.trace };
+    let events = violation.events.iter().filter_map(|&id| scene.event(id));
+    let line = |event: &Event| {
+        format!("event {} at {}: {}", event.id.0, Arg::Moment(event.at_us), sentence(event, scene))
+    };
+    events.map(line).collect()
+}
+
+/// Replays a recording, and returns each violation with descriptions of the events that caused it.
+pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
+    let mut witness =
+        Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+    // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
+    let told = tell(recording, &mut witness);
+    let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());
+    violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
+}
+
+/// A violation in JSON output.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Broken {
+    property: String,
+    at_us: u64,
+    event: u64,
+    sentence: String,
+}
+
+pub fn violations<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<Broken> {
+    let broken = |violation: &Violation| Broken {
+        property: violation.property.word(),
+        at_us: violation.at_us,
+        event: violation.event.0,
+        sentence: violation.sentence.to_string(),
+    };
+    all.into_iter().map(broken).collect()
+}
+
+/// Formats the output of `run --json`.
+fn json(Told { world, checker, digest, .. }: &Told) -> String {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct Line {
+        format: &'static str,
+        version: u32,
+        events: u64,
+        end_us: u64,
+        digest: String,
+        leaders: BTreeMap<u64, String>,
+        committed: u64,
+        violations: Vec<Broken>,
+    }
+    json_line(&Line {
+        format: "wavetank-run",
+        version: 1,
+        events: world.events(),
+        end_us: world.now_us(),
+        digest: digest.to_string(),
+        leaders: checker.leaders().map(|(term, leader)| (term.0, leader.to_string())).collect(),
+        committed: checker.committed().0,
+        violations: violations(checker.violations()),
+    })
+}
+
+/// Formats the result of a replay as text.
+fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: bool) -> String {
+    let Told { world, checker, .. } = told;
+    let mut text = String::new();
+    let servers = world.setup().servers;
+    let seed = world.setup().seed;
+    let _ = writeln!(
+        text,
+        "{}, seed {seed}. {}.",
+        count(servers.into(), "server"),
+        rules_off(recording.setup.rules_off)
+    );
+    if let Some(against) = against_start(&recording.start) {
+        let _ = writeln!(text, "Initial state: {against}");
+    }
+    let _ = writeln!(text, "{} in {}.", count(world.events(), "event"), Arg::Time(world.now_us()));
+
+    let leaders: Vec<String> =
+        checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
+    let more = leaders.len().saturating_sub(TERMS_MAX);
+    let _ = match leaders.len() {
+        0 => writeln!(text, "No leader was elected."),
+        _ if more > 0 => {
+            let last = leaders[more..].iter();
+            writeln!(text, "Leaders: {}; {more} earlier ones are not shown.", all(last.cloned()))
+        }
+        _ => writeln!(text, "Leaders: {}.", all(leaders)),
+    };
+
+    let _ = match checker.committed().0 {
+        0 => writeln!(text, "Nothing was committed."),
+        1 => writeln!(text, "1 entry was committed."),
+        committed => writeln!(text, "{committed} entries were committed."),
+    };
+    if digest {
+        let _ = writeln!(text, "Digest {}.", told.digest);
+    }
+
+    if checker.violations().is_empty() {
+        text.push_str(match world.is_black_box() {
+            true => {
+                "Election Safety and State Machine Safety held. Too little is known to check the others.\n"
+            }
+            false => "All properties held.\n",
+        });
+    }
+    for (number, violation) in checker.violations().iter().enumerate() {
+        text.push_str(&broken(violation, seen.get(number).map_or(&[], Vec::as_slice)));
+    }
+    text
+}
+
+fn rules_off(rules: Rules) -> String {
+    match rules.off().count() {
+        0 => "All rules are on".into(),
+        _ => format!("Rules off: {}", all(rules.off().map(Rule::name))),
+    }
+}
+
+/// Formats a violation, with the values and events that caused it.
+pub fn broken(violation: &Violation, events: &[String]) -> String {
+    let Violation { property, at_us, values, sentence, .. } = violation;
+    let mut text =
+        format!("{property} was violated at {}, in event {}:\n", Arg::Moment(*at_us), violation.event.0);
+    let _ = writeln!(text, "  {sentence}");
+    for value in values {
+        let _ = writeln!(text, "  - {}: {}", value.label, value.text);
+    }
+    for event in events {
+        let _ = writeln!(text, "  - {event}");
+    }
+    text
+}

@@ -1,0 +1,67 @@
+//! `wavetank sheet`: answers typical exam questions about a cluster's logs.
+
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::formatting::json_line;
+use crate::input_file::text;
+use crate::terminal::report;
+use clap::Args;
+use serde::Serialize;
+use std::fmt::Write as _;
+use std::path::Path;
+use wavetank::explore::sheet::AnswerSheet;
+use wavetank::sim::notation::Pattern;
+
+/// The longest state on standard input, in bytes.
+const STATE_MAX: u64 = 100_000;
+
+#[derive(Args)]
+pub struct SheetArgs {
+    /// The logs, such as 'S1:L4 1122224 / S2 1113 / S3 11222' (`wavetank help states`); `-` is standard input
+    #[arg(value_name = "STATE")]
+    state: String,
+    /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
+    servers: Option<u8>,
+    /// Print the answers as one line of JSON
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Serialize)]
+struct Line<'a> {
+    format: &'static str,
+    version: u32,
+    state: &'a str,
+    #[serde(flatten)]
+    sheet: &'a AnswerSheet,
+}
+
+pub fn sheet(arguments: &SheetArgs) -> CliResult {
+    let wrong = |why: String| CliError::Message(format!("the state: {why}."));
+    let state =
+        if arguments.state == "-" { text(Path::new("-"), STATE_MAX)? } else { arguments.state.clone() };
+    let mut pattern = Pattern::parse_lenient(&state).map_err(wrong)?;
+    if let Some(size) = arguments.servers {
+        pattern = pattern
+            .of_size(size)
+            .ok_or_else(|| wrong(format!("it has more servers than --servers {size}")))?;
+    }
+
+    let sheet = &AnswerSheet::of(&pattern);
+    let line = Line { format: "wavetank-sheet", version: 1, state: &state, sheet };
+    report(&if arguments.json { json_line(&line) } else { in_words(sheet) })?;
+    Ok(CliOutcome::Success)
+}
+
+fn in_words(sheet: &AnswerSheet) -> String {
+    let mut words = String::new();
+    // Writing to a string never fails.
+    for section in sheet.sections() {
+        let _ = writeln!(words, "{}\n  {}\n", section.question, section.answers.join("\n  "));
+    }
+    let _ = writeln!(words, "{}", sheet.assumptions());
+    if !sheet.steps.is_empty() {
+        words += "`wavetank reach` prints the run that leads here.\n";
+    }
+    words
+}

@@ -1,0 +1,170 @@
+//! `wavetank shrink`: reduces a recording to a small one with the same violation or goal.
+
+use crate::arguments::recording::{Saving, describe_recording_error, recording};
+use crate::commands::run::{Broken, broken, violations, witness};
+use crate::exit::{CliError, CliOutcome, CliResult, file_error};
+use crate::formatting::{count, json_line};
+use crate::interrupt;
+use crate::output_file::not_over;
+use crate::progress::ProgressLine;
+use crate::terminal::{complain, report};
+use clap::Args;
+use serde::Serialize;
+use std::path::{Path, PathBuf};
+use wavetank::check::Property;
+use wavetank::check::goal::Goal;
+use wavetank::explore::{NotShrunk, Target, shrink};
+use wavetank::i18n::Arg;
+use wavetank::timeline::Recording;
+
+#[derive(Args)]
+pub struct ShrinkArgs {
+    /// The recording; `-` is standard input
+    #[arg(value_name = "FILE")]
+    file: PathBuf,
+    /// The property that must still be violated, such as ElectionSafety [default: the first one violated]
+    #[arg(long, value_name = "PROPERTY", value_parser = property)]
+    property: Option<Property>,
+    /// A goal that must still be reached, instead of a violation; see `wavetank help goals`
+    #[arg(long, value_name = "EXPR", conflicts_with = "property")]
+    goal: Option<Goal>,
+    /// Maximum number of recordings to try
+    #[arg(long, value_name = "N", default_value_t = 100_000)]
+    replays: u32,
+    /// Write the small recording to this file [default: standard output]
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    saving: Saving,
+    /// Print the result as one line of JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// Parses a property's name, ignoring case, spaces and hyphens.
+fn property(text: &str) -> Result<Property, String> {
+    let plain =
+        |name: &str| name.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_lowercase();
+    let found = Property::ALL.into_iter().find(|property| plain(&property.word()) == plain(text));
+    found.ok_or_else(|| {
+        let all = Property::ALL.map(|property| format!("{property:?}"));
+        format!("there is no such property; the properties are {}", all.join(", "))
+    })
+}
+
+pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
+    let file = &arguments.file;
+    let large = recording(file)?;
+    if let Some(out) = &arguments.out {
+        not_over(out, file)?;
+    }
+    let target = match (&arguments.goal, arguments.property) {
+        (Some(goal), _) => Target::Goal(goal.clone()),
+        (None, Some(property)) => Target::Property(property),
+        (None, None) => Target::Any,
+    };
+
+    interrupt::heeded();
+    let mut progress = ProgressLine::new();
+    let shrunk = shrink(&large, &target, arguments.replays, |small, tried| {
+        progress.show(|| format!("{tried} recordings tried; the smallest has {}", size(small)));
+        !interrupt::asked()
+    });
+    drop(progress);
+
+    let shrunk = match shrunk {
+        Ok(shrunk) => shrunk,
+        Err(NotShrunk::Recording(why)) => return Err(file_error(file, describe_recording_error(&why))),
+        Err(NotShrunk::CalledOff) => {
+            return Err(CliError::Interrupted(
+                "stopped by Ctrl-C in the first replay. Nothing was written.".into(),
+            ));
+        }
+        Err(why @ NotShrunk::NotThere(_)) => {
+            report(&if arguments.json {
+                json(&large, None, 1, CliOutcome::Negative)
+            } else {
+                format!("{why}\n")
+            })?;
+            return Ok(CliOutcome::Negative);
+        }
+    };
+
+    let small = shrunk.recording;
+    let end = match shrunk.complete {
+        true => CliOutcome::Success,
+        false if shrunk.replays < arguments.replays => CliOutcome::Interrupted,
+        false => CliOutcome::LimitReached,
+    };
+    if arguments.json {
+        arguments.saving.deliver(
+            &json(&large, Some(&small), shrunk.replays, end),
+            Some(&small),
+            arguments.out.as_deref(),
+        )?;
+        return Ok(end);
+    }
+
+    let early = match end {
+        CliOutcome::Interrupted => {
+            format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay"))
+        }
+        CliOutcome::LimitReached => {
+            "The limit of replays was reached. A higher --replays may give a smaller recording.\n".into()
+        }
+        _ => String::new(),
+    };
+    let Some(out) = &arguments.out else {
+        // Without `--out`, the recording goes to standard output in place of a report.
+        if !early.is_empty() {
+            complain(early.trim_end());
+        }
+        return arguments.saving.save(&small, Path::new("-")).map(|()| end);
+    };
+
+    let mut text = format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small));
+    for (violation, events) in witness(&small) {
+        text.push_str(&broken(&violation, &events));
+    }
+    arguments.saving.deliver(&text, Some(&small), Some(out))?;
+    Ok(end)
+}
+
+/// Formats the output of `shrink --json`.
+fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutcome) -> String {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct Line<'a> {
+        format: &'static str,
+        version: u32,
+        ended: &'static str,
+        replays: u32,
+        actions_before: usize,
+        violations: Vec<Broken>,
+        recording: Option<&'a Recording>,
+    }
+    let ended = match end {
+        CliOutcome::Success => "complete",
+        CliOutcome::Negative => "notThere",
+        CliOutcome::LimitReached => "replays",
+        CliOutcome::Interrupted => "interrupted",
+    };
+    let seen = small.map(witness).unwrap_or_default();
+    let violations = violations(seen.iter().map(|(violation, _)| violation));
+    let actions_before = large.actions.len();
+    json_line(&Line {
+        format: "wavetank-shrink",
+        version: 1,
+        ended,
+        replays,
+        actions_before,
+        violations,
+        recording: small,
+    })
+}
+
+fn size(recording: &Recording) -> String {
+    let actions = count(recording.actions.len() as u64, "action");
+    let servers = count(u64::from(recording.setup.servers), "server");
+    format!("{actions} on {servers} in {}", Arg::Time(recording.end.at_us))
+}

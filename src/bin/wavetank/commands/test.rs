@@ -1,0 +1,283 @@
+//! `wavetank test`: tests a Raft server of one's own, stage by stage.
+
+mod campaign;
+mod junit;
+mod lab;
+
+use crate::arguments::values;
+use crate::arguments::values::threads;
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::formatting::{count, json_line, quoted};
+use crate::interrupt;
+use crate::output_file::write;
+use crate::progress::ProgressLine;
+use crate::terminal::{complain, report};
+use clap::Args;
+use serde::Serialize;
+use std::ffi::OsString;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::sync::Mutex;
+use std::time::Duration;
+use wavetank_guest::{Launch, Outcome, Program, STORM_US, Stage, Suite, TrialKind};
+
+#[derive(Args)]
+#[command(after_help = AFTER)]
+pub struct TestArgs {
+    /// Run only this stage: 1 Vote, 2 Win, 3 Lead, 4 Follow, 5 Commit, 6 Survive, 7 Storm
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=7))]
+    stage: Option<u8>,
+    /// Each seed gives other tests; the same seed gives the same output
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    seed: u32,
+    /// Go on to the later stages after a failure, and list all checks that drills break
+    #[arg(long)]
+    keep_going: bool,
+    /// Fail for every departure from Figure 2, also one that is otherwise a note
+    #[arg(long)]
+    strict: bool,
+    /// Print one line of JSON instead of text
+    #[arg(long)]
+    json: bool,
+    /// Also write a JUnit XML report, with one test case for each stage
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Where to write the first failing run, which opens on the page
+    #[arg(long, value_name = "FILE", default_value = "failure.wavetank.json")]
+    out: PathBuf,
+    /// The real time that your server may take for one step
+    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = values::wait)]
+    step_limit: Duration,
+    /// How many copies of your program run at once [default: one for each core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+    /// Run the storms of these seeds as a campaign, instead of the stages
+    #[arg(long, value_name = "FROM..TO", value_parser = values::seeds, requires = "out_dir")]
+    #[arg(conflicts_with_all = ["stage", "seed", "keep_going", "strict", "json", "junit", "out"])]
+    seeds: Option<Range<u64>>,
+    /// Run only part I of N of the campaign
+    #[arg(long, value_name = "I/N", value_parser = values::shard, requires = "seeds")]
+    shard: Option<(u64, u64)>,
+    /// The campaign's folder, for `wavetank merge`
+    #[arg(long, value_name = "DIR", requires = "seeds")]
+    out_dir: Option<PathBuf>,
+    /// Your server, such as: python3 server.py
+    #[arg(value_name = "PROGRAM", required_unless_present = "lab", trailing_var_arg = true)]
+    program: Vec<OsString>,
+    #[command(flatten)]
+    lab: lab::LabArguments,
+}
+
+const AFTER: &str = "\
+Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started or the lab can't be built.
+`wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for
+other languages. `wavetank help go-lab` describes --lab.";
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Results {
+    format: &'static str,
+    version: u32,
+    seed: u32,
+    passed: bool,
+    stages: Vec<StageResult>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct StageResult {
+    stage: u8,
+    name: String,
+    status: Status,
+    #[serde(flatten)]
+    outcome: Outcome,
+    /// The command that shows the failure again.
+    repeat: Option<String>,
+    /// Where the failing run was written.
+    file: Option<String>,
+    #[serde(flatten)]
+    lab: Option<lab::JudgedStorms>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+enum Status {
+    Passed,
+    Failed,
+    Skipped,
+}
+
+pub fn test(arguments: &TestArgs) -> CliResult {
+    // If this run ends without a verdict, a grader must not find the previous student's.
+    if let Some(path) = arguments.junit.as_ref().filter(|path| path.is_file()) {
+        write(path, "")?;
+    }
+    if let Some(folder) = &arguments.lab.folder {
+        return lab::test(arguments, folder);
+    }
+
+    let launch = Launch {
+        words: arguments.program.clone(),
+        limit: arguments.step_limit,
+        stop: interrupt::heeded_with_children(),
+    };
+    // A program that can't be started is a mistake in the command, and no verdict on a server.
+    let first = Mutex::new(Some(launch.start().map_err(CliError::Message)?));
+    let start = || {
+        let first = first.lock().ok().and_then(|mut first| first.take());
+        Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn Program>)
+    };
+    let suite = Suite::new(&start, arguments.step_limit, threads(arguments.threads));
+    let suite = if arguments.strict { suite.strict() } else { suite };
+
+    let (Some(seeds), Some(folder)) = (&arguments.seeds, &arguments.out_dir) else {
+        return stages(arguments, &suite);
+    };
+    match suite.digest() {
+        Err(failure) if !interrupt::asked() => report(&failure.told()).map(|()| CliOutcome::Negative),
+        digest => {
+            let storm = |seed, shrinks| Ok(suite.storm(seed, shrinks));
+            campaign::work(arguments, digest.unwrap_or_default(), STORM_US, &storm, seeds, folder)
+        }
+    }
+}
+
+fn stages(arguments: &TestArgs, suite: &Suite) -> CliResult {
+    let mut stages: Vec<StageResult> = Vec::new();
+    for stage in Stage::ALL.into_iter().filter(|stage| arguments.stage.is_none_or(|one| one == *stage as u8))
+    {
+        let is_first_failure = stages.iter().all(|done| done.status == Status::Passed);
+        let mut result = StageResult::new(stage as u8, format!("{stage:?}"));
+        if is_first_failure || arguments.keep_going {
+            result.run(arguments, suite, stage, is_first_failure)?;
+            if !arguments.json {
+                let (head, task) = (
+                    format!("Stage {}, {stage:?}", stage as u8),
+                    format!(" This stage adds {}.", stage.task()),
+                );
+                report(&result.told(&head, &task, &stages, arguments.keep_going))?;
+            }
+        }
+        stages.push(result);
+    }
+
+    let ending = if arguments.stage.is_none() {
+        "\nAll seven stages pass. Each --seed gives other tests.\n"
+    } else {
+        ""
+    };
+    finish(arguments, stages, ending)
+}
+
+/// Writes the JSON and JUnit reports. The text report ends with `ending` if all stages passed.
+fn finish(arguments: &TestArgs, stages: Vec<StageResult>, ending: &str) -> CliResult {
+    let passed = stages.iter().all(|stage| stage.status == Status::Passed);
+    let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
+    if arguments.json {
+        report(&json_line(&results))?;
+    } else if passed {
+        report(ending)?;
+    }
+    if let Some(path) = &arguments.junit {
+        write(path, &junit::report(&results))?;
+    }
+    Ok(if passed { CliOutcome::Success } else { CliOutcome::Negative })
+}
+
+impl StageResult {
+    fn new(stage: u8, name: String) -> StageResult {
+        let (outcome, repeat, file, lab) = Default::default();
+        StageResult { stage, name, status: Status::Skipped, outcome, repeat, file, lab }
+    }
+
+    fn run(
+        &mut self,
+        arguments: &TestArgs,
+        suite: &Suite,
+        stage: Stage,
+        saves: bool,
+    ) -> Result<(), CliError> {
+        let mut progress = ProgressLine::new();
+        let outcome = suite.stage(stage, arguments.seed.into(), &mut |kind, done, all| {
+            let what = match kind {
+                TrialKind::Drill => "drills",
+                TrialKind::Scene => "scenes",
+                TrialKind::Storm => "storms",
+            };
+            progress.show(|| format!("Stage {}, {stage:?}: {done} of {all} {what}", stage as u8));
+            !interrupt::asked()
+        });
+        if interrupt::asked() {
+            return Err(CliError::Interrupted(format!("stopped in stage {}.", self.stage)));
+        }
+        self.conclude(outcome, arguments.repeat(stage), arguments, saves);
+        Ok(())
+    }
+
+    fn conclude(&mut self, outcome: Outcome, repeat: String, arguments: &TestArgs, saves: bool) {
+        self.outcome = outcome;
+        self.status = if self.outcome.failure.is_some() { Status::Failed } else { Status::Passed };
+        let Some(failure) = &self.outcome.failure else { return };
+        self.repeat = Some(repeat);
+        match failure.run.as_ref().filter(|_| saves).map(|run| write(&arguments.out, &run.to_json())) {
+            Some(Ok(())) => self.file = Some(arguments.out.display().to_string()),
+            // The verdict matters more than its file.
+            Some(Err(CliError::Message(why))) => complain(&why),
+            _ => {}
+        }
+    }
+
+    fn told(&self, head: &str, task: &str, earlier: &[StageResult], tells_all: bool) -> String {
+        let Outcome { drills, scenes, storms, steps, notes, failure, .. } = &self.outcome;
+        let mut text = match failure {
+            None => {
+                let runs = [(drills, "drill"), (scenes, "scene"), (storms, "storm"), (steps, "step")];
+                let runs: Vec<String> =
+                    runs.iter().filter(|(n, _)| **n > 0).map(|(n, what)| count(**n, what)).collect();
+                format!("{head}: passed ({})\n", runs.join(", "))
+            }
+            Some(failure) => {
+                format!("{head}: FAILED.{task}\n\n{}\n", failure.told())
+            }
+        };
+
+        for other in self.outcome.others.iter().filter(|_| tells_all) {
+            text += &format!("Also: {} ({}; {})\n", other.sentence, other.source, other.check);
+        }
+        let is_new =
+            |check: &str| earlier.iter().flat_map(|it| &it.outcome.notes).all(|note| note.check != check);
+        for note in notes.iter().filter(|note| failure.is_none() && is_new(&note.check)) {
+            text += &format!(
+                "  Note: {}\n    Rule: {} ({})\n    Cost: {}\n",
+                note.sentence, note.source, note.check, note.cost
+            );
+        }
+
+        text.extend(self.repeat.iter().map(|command| format!("Repeat: {command}\n")));
+        let legend = if self.lab.is_some() { ", where S1 is your server 0" } else { "" };
+        text.extend(
+            self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")),
+        );
+        text
+    }
+}
+
+impl TestArgs {
+    fn repeat(&self, stage: Stage) -> String {
+        let mut command = format!("wavetank test --stage {}", stage as u8);
+        if self.seed != 0 {
+            command += &format!(" --seed {}", self.seed);
+        }
+        if self.strict {
+            command += " --strict";
+        }
+        command += &self.write_step_limit();
+        let words: Vec<String> = self.program.iter().map(|word| quoted(&word.to_string_lossy())).collect();
+        format!("{command} -- {}", words.join(" "))
+    }
+
+    fn write_step_limit(&self) -> String {
+        let is_default = self.step_limit == Duration::from_secs(2);
+        if is_default { String::new() } else { format!(" --step-limit {}ms", self.step_limit.as_millis()) }
+    }
+}

@@ -1,0 +1,181 @@
+//! Writes output files atomically. The path `-` means standard output.
+
+use crate::exit::{CliError, file_error, write_error};
+use crate::interrupt;
+use crate::terminal::{for_terminal, report};
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
+use std::path::{Path, PathBuf};
+use tempfile::NamedTempFile;
+
+/// Prints what a command has come to. Where something else goes to standard output, on standard error.
+pub fn say_beside(words: &str, out: Option<&Path>) -> Result<(), CliError> {
+    if !out.is_some_and(is_standard) {
+        return report(words);
+    }
+    let _ = io::stderr().write_all(for_terminal(words).as_bytes());
+    Ok(())
+}
+
+/// Writes a text there.
+pub fn write(path: &Path, text: &str) -> Result<(), CliError> {
+    write_bytes(path, text.as_bytes())
+}
+
+/// Writes bytes there.
+pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), CliError> {
+    let mut sink = OutputWriter::open(path)?;
+    let written = sink.out.write_all(bytes);
+    written.map_err(|why| sink.trouble(&why)).and_then(|()| sink.finish())
+}
+
+/// Whether a path stands for standard output.
+pub fn is_standard(path: &Path) -> bool {
+    path == Path::new("-")
+}
+
+/// A buffered writer to a file or to standard output.
+///
+/// **A file is written completely or not at all**: the data goes to a temporary file in the same folder,
+/// which replaces the old file at the end.
+pub struct OutputWriter {
+    path: PathBuf,
+    out: BufWriter<Out>,
+}
+
+enum Out {
+    /// Standard output, a device or a pipe, which can't be replaced atomically.
+    Direct(Box<dyn Write>),
+    /// A temporary file, and the path to rename it to.
+    Beside(NamedTempFile, PathBuf),
+}
+
+impl Write for Out {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        match self {
+            Out::Direct(out) => out.write(bytes),
+            Out::Beside(file, _) => file.write(bytes),
+        }
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        match self {
+            Out::Direct(out) => out.flush(),
+            Out::Beside(file, _) => file.flush(),
+        }
+    }
+}
+
+impl OutputWriter {
+    /// Writes to a file, but not over the one that is read; or to standard output.
+    pub fn create(path: Option<&Path>, input: &Path) -> Result<OutputWriter, CliError> {
+        let Some(path) = path.filter(|path| !is_standard(path)) else {
+            let out = BufWriter::new(Out::Direct(Box::new(io::stdout())));
+            return Ok(OutputWriter { path: "standard output".into(), out });
+        };
+        not_over(path, input)?;
+        OutputWriter::open(path)
+    }
+
+    fn open(path: &Path) -> Result<OutputWriter, CliError> {
+        // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
+        interrupt::heeded();
+        let out = Out::open(path).map_err(|why| write_error(path, &why))?;
+        Ok(OutputWriter { path: path.into(), out: BufWriter::new(out) })
+    }
+
+    /// Turns a failed write into an error that names this file.
+    pub fn trouble(&self, why: &io::Error) -> CliError {
+        write_error(&self.path, why)
+    }
+
+    /// Flushes the data, and replaces the old file.
+    pub fn finish(self) -> Result<(), CliError> {
+        let OutputWriter { path, out } = self;
+        let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(Out::finish);
+        written.map_err(|why| write_error(&path, &why))
+    }
+}
+
+impl Out {
+    fn open(path: &Path) -> io::Result<Out> {
+        // Replace the target of a symbolic link, not the link.
+        let target = led_to(path)?;
+        let old = match File::options().append(true).open(&target) {
+            Ok(old) => Some(old),
+            Err(why) if why.kind() == io::ErrorKind::NotFound => None,
+            Err(why) => return Err(why),
+        };
+        let metadata = old.as_ref().map(File::metadata).transpose()?;
+        if let Some(old) = old
+            && (of_a_process(&target) || !metadata.as_ref().is_some_and(fs::Metadata::is_file))
+        {
+            return Ok(Out::Direct(Box::new(old)));
+        }
+
+        let folder = target.parent().filter(|folder| !folder.as_os_str().is_empty());
+        let mut beside = tempfile::Builder::new();
+        beside.prefix(".wavetank-").suffix(".tmp");
+        #[cfg(unix)]
+        beside.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
+        // Leave the temporary file's random name out of the message.
+        let plain = |why: io::Error| {
+            io::Error::new(why.kind(), format!("no temporary file can be created next to it: {}", why.kind()))
+        };
+        let file = beside.tempfile_in(folder.unwrap_or(Path::new("."))).map_err(plain)?;
+        if let Some(metadata) = metadata {
+            file.as_file().set_permissions(metadata.permissions())?;
+        }
+        Ok(Out::Beside(file, target))
+    }
+
+    /// Syncs the file before renaming it, so that neither a full disk nor a power loss leaves half a file.
+    fn finish(mut self) -> io::Result<()> {
+        self.flush()?;
+        let Out::Beside(file, target) = self else { return Ok(()) };
+        file.as_file().sync_all()?;
+        file.persist(target).map(drop).map_err(|why| why.error)
+    }
+}
+
+/// Whether a path names an open file descriptor, as the target of `/dev/stdout` does. Such a path must not be
+/// replaced.
+fn of_a_process(path: &Path) -> bool {
+    ["/dev/fd", "/proc"].into_iter().any(|open| path.starts_with(open))
+}
+
+/// The longest chain of symbolic links that is followed.
+const LINKS_MAX: usize = 40;
+
+/// Follows symbolic links to their final target, which need not exist.
+fn led_to(path: &Path) -> io::Result<PathBuf> {
+    let mut here = path.to_path_buf();
+    for _ in 0..LINKS_MAX {
+        match fs::read_link(&here) {
+            Ok(_) if of_a_process(&here) => return Ok(here),
+            Ok(next) => here = here.parent().map_or(next.clone(), |folder| folder.join(next)),
+            Err(_) => return Ok(here),
+        }
+    }
+    Err(io::Error::other("too many symbolic links"))
+}
+
+impl Write for &mut OutputWriter {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.out.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
+/// What is read is not written over.
+pub fn not_over(path: &Path, input: &Path) -> Result<(), CliError> {
+    match (path.canonicalize(), input.canonicalize()) {
+        (Ok(one), Ok(other)) if one == other => {
+            Err(file_error(path, "this is the input file. Choose another path for the output."))
+        }
+        _ => Ok(()),
+    }
+}

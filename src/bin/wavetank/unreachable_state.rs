@@ -1,0 +1,36 @@
+//! Explains why Raft can't reach a state that the user has typed.
+
+use crate::terminal::complain;
+use wavetank::sim::notation::{self, Objection, Pattern};
+use wavetank::timeline::Start;
+
+/// The maximum number of reasons that are printed.
+const OBJECTIONS_MAX: usize = 5;
+
+/// Formats the reasons why a state is unreachable, one on each line.
+pub fn unreachable(objections: &[Objection]) -> String {
+    let mut text = format!("{}:", notation::unreachable());
+    for objection in objections.iter().take(OBJECTIONS_MAX) {
+        text.push_str("\n  - ");
+        text.push_str(&objection.to_string());
+    }
+    let more = objections.len().saturating_sub(OBJECTIONS_MAX);
+    if more > 0 {
+        text.push_str(&format!("\n  - And {more} more."));
+    }
+    text
+}
+
+/// Explains why a run's start state is unreachable. `None` if no reason is known.
+pub fn against_start(start: &Start) -> Option<String> {
+    let text = start.shorthand()?;
+    let objections = Pattern::parse(text).ok()?.objections_at_any_size();
+    (!objections.is_empty()).then(|| unreachable(&objections))
+}
+
+/// Warns on standard error if a start state is unreachable. The command still uses it.
+pub fn warn(whose: &str, start: &Start) {
+    if let Some(against) = against_start(start) {
+        complain(&format!("{whose}: {against}"));
+    }
+}
