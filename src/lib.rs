@@ -52,7 +52,7 @@ pub use {
 
 #[cfg(any(all(feature = "cli", not(target_arch = "wasm32")), feature = "npm", feature = "page"))]
 #[doc(hidden)]
-pub mod grading;
+pub use wavetank_grading as grading;
 #[cfg(feature = "page")]
 pub mod ui;
 

@@ -4,7 +4,7 @@ use crate::builtin_lessons::lesson_text;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::output_file::{not_over, write_bytes};
 use crate::terminal::{complain, report};
-use clap::Args;
+use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -25,10 +25,36 @@ pub struct GradeArgs {
     address: Option<String>,
     /// How to print the result
     #[arg(long, value_enum, default_value = "table")]
-    format: ReportFormat,
+    format: GradeFormatArg,
     /// Also write the grades as a workbook for Excel, such as grades.xlsx
     #[arg(long, value_name = "FILE")]
     xlsx: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum GradeFormatArg {
+    /// A table for people, with statistics for each question
+    Table,
+    /// One line per file, for programs
+    Csv,
+    /// Everything as one line of JSON
+    Json,
+    /// What the gradebook of Canvas imports
+    Canvas,
+    /// What Moodle imports as a grading worksheet
+    Moodle,
+}
+
+impl From<GradeFormatArg> for ReportFormat {
+    fn from(format: GradeFormatArg) -> Self {
+        match format {
+            GradeFormatArg::Table => Self::Table,
+            GradeFormatArg::Csv => Self::Csv,
+            GradeFormatArg::Json => Self::Json,
+            GradeFormatArg::Canvas => Self::Canvas,
+            GradeFormatArg::Moodle => Self::Moodle,
+        }
+    }
 }
 
 const AFTER: &str = "\
@@ -47,7 +73,7 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
 
     read_class(&mut class, &arguments.files)?;
     let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
-    let Report { text, warnings, is_complete, .. } = class.report(arguments.format, &name);
+    let Report { text, warnings, is_complete, .. } = class.report(arguments.format.into(), &name);
     warnings.iter().for_each(|warning| complain(warning));
     let no_files =
         || CliError::Message("no .json file is there. Name the folder with the learners' files.".into());

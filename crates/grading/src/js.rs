@@ -3,10 +3,10 @@
 use super::{Class, workbook};
 use crate::i18n::say;
 use crate::import;
-use crate::js::bridge::{Answer, plain};
 use crate::learn::lesson::TEXT_MAX;
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
+use wavetank_js::bridge::{Answer, plain};
 
 /// A class that is being graded. Its methods throw a text when they fail.
 #[wasm_bindgen]

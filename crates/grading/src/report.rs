@@ -8,7 +8,6 @@ use std::fmt::Write as _;
 
 /// How a report is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]
-#[cfg_attr(all(feature = "cli", not(target_arch = "wasm32")), derive(clap::ValueEnum))]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum ReportFormat {
@@ -95,6 +94,7 @@ fn has_points(class: &Class) -> bool {
         .any(|step| step.question_points.or(step.goal_points).is_some())
 }
 
+/// Aligns the columns itself, because the reason why a file has no grade spans several of them.
 fn table(class: &Class) -> String {
     let name = |row: &Row| match row.student.as_str() {
         "" => row.file.clone(),

@@ -78,11 +78,8 @@ mod tests {
         let files: [(&str, Vec<u8>); 6] = [
             ("a.json", saved.to_file().into()),
             ("b/Server.PY", utf16),
-            (
-                "b/studentb_101_9002_wavetank-1.py",
-                include_bytes!("../../crates/guest/kits/wavetank.py").into(),
-            ),
-            ("b/kit.mjs", include_bytes!("../../crates/guest/kits/wavetank.mjs").into()),
+            ("b/studentb_101_9002_wavetank-1.py", wavetank_guest::PYTHON[1].1.into()),
+            ("b/kit.mjs", wavetank_guest::JAVASCRIPT[1].1.into()),
             ("c.json", Saved::default().to_file().into()),
             ("d.js", vec![b' '; CODE_MAX + 1]),
         ];

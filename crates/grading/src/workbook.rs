@@ -4,7 +4,7 @@
 //! It is five small files in an uncompressed zip. They are written here, since rawzip's writer brings a table of 16 kB into the page.
 
 use crate::import::crc32;
-use crate::layout::escape_xml;
+use wavetank_explain::layout::escape_xml;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
 /// The columns before this one are names.

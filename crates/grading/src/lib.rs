@@ -8,10 +8,9 @@ mod identity;
 #[cfg(feature = "npm")]
 mod js;
 mod platform;
-#[cfg(any(feature = "cli", feature = "npm"))]
 mod report;
-#[cfg(feature = "page")]
-pub(crate) mod servers;
+#[cfg(feature = "servers")]
+pub mod servers;
 mod table;
 mod walk;
 mod workbook;
@@ -19,14 +18,12 @@ mod workbook;
 pub use archive::{ARCHIVE_MAX, is_zip};
 pub use gradebook::{Gradebook, Mark};
 pub use platform::Platform;
-#[cfg(any(feature = "cli", feature = "npm"))]
 pub use report::{Report, ReportFormat};
 pub use table::SUMMARY_COLUMNS;
 pub use walk::FILES_MAX;
 pub use workbook::workbook;
 
 use crate::i18n::{Said, all, say};
-use crate::import;
 use crate::learn::grade::{Assignment, Grade, Item, Outcome};
 use crate::learn::lesson::parse_presented;
 use crate::learn::record::{RECORD_MAX, Seal};
@@ -34,6 +31,9 @@ use crate::learn::saved::Saved;
 use address::Address;
 use identity::{FoundWork, Identity};
 use walk::{Totals, Walk};
+use wavetank_base::{collections, i18n};
+use wavetank_formats::import;
+use wavetank_learn::learn;
 
 /// The maximum length of [`Class::addresses`].
 const ADDRESSES_MAX: usize = 100;
