@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 pub const SOLUTION: &str = include_str!("../guest/solution.py");
 const HANDLER: &str = "    def on_request_vote(self, candidate: str, m: RequestVote) -> None:\n";
 
-fn in_folder(folder: &Path, words: &str) -> Said {
+pub fn in_folder(folder: &Path, words: &str) -> Said {
     said(command(&words.split(' ').collect::<Vec<_>>()).current_dir(folder).output().unwrap())
 }
 

@@ -4,6 +4,7 @@ mod as_saved;
 mod bad_input;
 mod campaign;
 mod class;
+mod file_arguments;
 mod files;
 mod grade;
 mod guests;

@@ -1,10 +1,9 @@
 //! The English lessons, compiled into the program so that it needs no checkout.
 
 use crate::exit::{CliError, file_error};
-use crate::input_file::text;
+use crate::input_file::InputFile;
 use include_dir::{Dir, include_dir};
 use serde::Deserialize;
-use std::path::Path;
 use wavetank::learn::lesson::TEXT_MAX;
 
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
@@ -31,10 +30,10 @@ pub fn topic(name: &str) -> Option<&'static str> {
 }
 
 /// The text of a lesson's file, or else of the built-in lesson with that name.
-pub fn lesson_text(path: &Path) -> Result<String, CliError> {
-    let is_name = path.components().count() == 1 && path.extension().is_none() && path != Path::new("-");
+pub fn lesson_text(path: &InputFile) -> Result<String, CliError> {
+    let is_name = path.components().count() == 1 && path.extension().is_none() && !path.is_stdin();
     if path.is_file() || !is_name {
-        return text(path, TEXT_MAX as u64);
+        return path.read_text(TEXT_MAX as u64);
     }
     let builtin = LESSONS.get_file(path.with_extension("md")).and_then(|file| file.contents_utf8());
     let unknown = || {

@@ -1,47 +1,93 @@
-//! Reads file arguments.
+//! Reads file arguments. The path `-` means standard input.
 
 use crate::exit::{CliError, file_error, read_error};
+use clap::builder::{PathBufValueParser, TypedValueParser, ValueParser, ValueParserFactory};
 use std::fs::File;
 use std::io::{self, Read};
+use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use wavetank::i18n::say;
 use wavetank::import;
 
-/// Opens a file, or standard input.
-fn source(path: &Path) -> Result<Box<dyn Read>, CliError> {
-    if path == Path::new("-") {
-        return Ok(Box::new(io::stdin()));
+/// The longest typed state on standard input, in bytes.
+const STATE_MAX: u64 = 100_000;
+const CHUNK_BYTES: usize = 1 << 18;
+/// UTF-16 takes up to twice the bytes of UTF-8, so a file may exceed the limit of its text by up to this much.
+const UTF16_EXTRA_MAX: u64 = 32 << 20;
+
+/// A file that a command reads, or standard input.
+#[derive(Clone)]
+pub struct InputFile(PathBuf);
+
+impl ValueParserFactory for InputFile {
+    type Parser = ValueParser;
+
+    fn value_parser() -> ValueParser {
+        ValueParser::new(PathBufValueParser::new().map(InputFile))
     }
-    File::open(path).map(|file| Box::new(file) as Box<dyn Read>).map_err(|why| read_error(path, &why))
 }
 
-/// Shows a file piece by piece, however long it is.
-pub fn pieces(path: &Path, mut take: impl FnMut(&[u8]) -> Result<(), CliError>) -> Result<(), CliError> {
-    let mut input = source(path)?;
-    let mut piece = vec![0; 1 << 18];
-    loop {
-        match input.read(&mut piece) {
-            Ok(0) => return Ok(()),
-            Ok(length) => take(&piece[..length])?,
-            Err(why) if why.kind() == io::ErrorKind::Interrupted => {}
-            Err(why) => return Err(read_error(path, &why)),
+impl Deref for InputFile {
+    type Target = Path;
+
+    fn deref(&self) -> &Path {
+        &self.0
+    }
+}
+
+impl InputFile {
+    pub fn new(path: impl Into<PathBuf>) -> InputFile {
+        InputFile(path.into())
+    }
+
+    pub fn is_stdin(&self) -> bool {
+        self.0 == Path::new("-")
+    }
+
+    fn open(&self) -> io::Result<Box<dyn Read>> {
+        Ok(if self.is_stdin() { Box::new(io::stdin()) } else { Box::new(File::open(&self.0)?) })
+    }
+
+    /// Reads at most the first `bytes_max` bytes.
+    pub fn read_bytes(&self, bytes_max: u64) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        self.open()?.take(bytes_max).read_to_end(&mut bytes)?;
+        Ok(bytes)
+    }
+
+    /// Reads text in any encoding that [`import::text`] knows. Fails if it is longer than `bytes_max`.
+    pub fn read_text(&self, bytes_max: u64) -> Result<String, CliError> {
+        let encoded_max = bytes_max + bytes_max.min(UTF16_EXTRA_MAX);
+        let bytes = self.read_bytes(encoded_max + 1).map_err(|why| read_error(self, &why))?;
+        if bytes.len() as u64 > encoded_max {
+            return Err(file_error(self, say!("file-too-long", most = bytes_max.to_string())));
+        }
+        import::text(&bytes, bytes_max as usize).map_err(|why| file_error(self, why))
+    }
+
+    /// Passes the file to `take` in chunks, so that it need not fit into memory.
+    pub fn read_chunks(&self, mut take: impl FnMut(&[u8]) -> Result<(), CliError>) -> Result<(), CliError> {
+        let mut input = self.open().map_err(|why| read_error(self, &why))?;
+        let mut chunk = vec![0; CHUNK_BYTES];
+        loop {
+            match input.read(&mut chunk) {
+                Ok(0) => return Ok(()),
+                Ok(length) => take(&chunk[..length])?,
+                Err(why) if why.kind() == io::ErrorKind::Interrupted => {}
+                Err(why) => return Err(read_error(self, &why)),
+            }
         }
     }
 }
 
-/// The text of a file of at most that many bytes, in any of the forms that [`import::text`] reads.
-pub fn text(path: &Path, bytes_max: u64) -> Result<String, CliError> {
-    // UTF-16 takes twice as many.
-    let (mut bytes, most) = (Vec::new(), bytes_max + bytes_max.min(32 << 20));
-    source(path)?.take(most + 1).read_to_end(&mut bytes).map_err(|why| read_error(path, &why))?;
-    if bytes.len() as u64 > most {
-        return Err(file_error(path, say!("file-too-long", most = bytes_max.to_string())));
-    }
-    import::text(&bytes, bytes_max as usize).map_err(|why| file_error(path, why))
+/// Returns a STATE argument as it was typed, or standard input if it is `-`.
+pub fn read_state(argument: &str) -> Result<String, CliError> {
+    let input = InputFile::new(argument);
+    if input.is_stdin() { input.read_text(STATE_MAX) } else { Ok(argument.into()) }
 }
 
 /// The files in a folder and its subfolders, by name. Hidden ones and links to folders are left out.
-pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
+pub fn files_in(folder: &Path) -> Result<Vec<InputFile>, CliError> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(folder).map_err(|why| read_error(folder, &why))? {
         let entry = entry.map_err(|why| read_error(folder, &why))?;
@@ -51,9 +97,9 @@ pub fn files_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
         if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
             files.extend(files_in(&entry.path())?);
         } else if entry.path().is_file() {
-            files.push(entry.path());
+            files.push(InputFile(entry.path()));
         }
     }
-    files.sort();
+    files.sort_by(|one, other| one.0.cmp(&other.0));
     Ok(files)
 }

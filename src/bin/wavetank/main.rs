@@ -9,6 +9,7 @@ mod formatting;
 mod input_file;
 mod interrupt;
 mod output_file;
+mod overwrite_check;
 mod progress;
 mod terminal;
 mod unreachable_state;
@@ -109,7 +110,7 @@ fn main() -> ExitCode {
         Command::Merge(arguments) => merge::merge(&arguments),
         Command::Measure(arguments) => measure::measure(&arguments),
         Command::Search(arguments) => search::search_for(&arguments),
-        Command::Reach(arguments) => reach::reach(&arguments),
+        Command::Reach(arguments) => reach::reach(arguments),
         Command::Sheet(arguments) => sheet::sheet(&arguments),
         Command::New(arguments) => new::new(&arguments),
         Command::Test(arguments) => test::test(&arguments),

@@ -1,37 +1,84 @@
 //! Writes output files atomically. The path `-` means standard output.
 
-use crate::exit::{CliError, file_error, write_error};
+use crate::exit::{CliError, write_error};
 use crate::interrupt;
 use crate::terminal::{for_terminal, report};
+use clap::builder::{PathBufValueParser, TypedValueParser, ValueParser, ValueParserFactory};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
+use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use tempfile::NamedTempFile;
 
-/// Prints what a command has come to. Where something else goes to standard output, on standard error.
-pub fn say_beside(words: &str, out: Option<&Path>) -> Result<(), CliError> {
-    if !out.is_some_and(is_standard) {
-        return report(words);
+/// A file that a command writes, or standard output.
+#[derive(Clone)]
+pub struct OutputFile(PathBuf);
+
+impl ValueParserFactory for OutputFile {
+    type Parser = ValueParser;
+
+    fn value_parser() -> ValueParser {
+        ValueParser::new(PathBufValueParser::new().map(OutputFile))
     }
-    let _ = io::stderr().write_all(for_terminal(words).as_bytes());
+}
+
+impl Deref for OutputFile {
+    type Target = Path;
+
+    fn deref(&self) -> &Path {
+        &self.0
+    }
+}
+
+impl OutputFile {
+    pub fn new(path: impl Into<PathBuf>) -> OutputFile {
+        OutputFile(path.into())
+    }
+
+    pub fn is_stdout(&self) -> bool {
+        self.0 == Path::new("-")
+    }
+
+    /// Returns the absolute path that would be written, without symbolic links. `None` if its folder does not exist.
+    pub fn resolve(&self) -> Option<PathBuf> {
+        let target = std::path::absolute(led_to(self).ok()?).ok()?;
+        Some(target.parent()?.canonicalize().ok()?.join(target.file_name()?))
+    }
+
+    pub fn create(&self) -> Result<OutputWriter, CliError> {
+        if self.is_stdout() {
+            let out = BufWriter::new(Out::Direct(Box::new(io::stdout())));
+            return Ok(OutputWriter { path: "standard output".into(), out });
+        }
+
+        // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
+        interrupt::heeded();
+        let out = Out::open(self).map_err(|why| write_error(self, &why))?;
+        Ok(OutputWriter { path: self.0.clone(), out: BufWriter::new(out) })
+    }
+
+    /// Writes a text. On standard output, control characters are escaped.
+    pub fn write_text(&self, text: &str) -> Result<(), CliError> {
+        if self.is_stdout() { report(text) } else { self.write_bytes(text.as_bytes()) }
+    }
+
+    pub fn write_bytes(&self, bytes: &[u8]) -> Result<(), CliError> {
+        let mut writer = self.create()?;
+        writer.out.write_all(bytes).map_err(|why| writer.trouble(&why))?;
+        writer.finish()
+    }
+}
+
+/// Prints a command's report: on standard output, or on standard error if one of `outputs` is `-`.
+pub fn print_beside<'a>(
+    text: &str,
+    outputs: impl IntoIterator<Item = &'a OutputFile>,
+) -> Result<(), CliError> {
+    if !outputs.into_iter().any(OutputFile::is_stdout) {
+        return report(text);
+    }
+    let _ = io::stderr().write_all(for_terminal(text).as_bytes());
     Ok(())
-}
-
-/// Writes a text there.
-pub fn write(path: &Path, text: &str) -> Result<(), CliError> {
-    write_bytes(path, text.as_bytes())
-}
-
-/// Writes bytes there.
-pub fn write_bytes(path: &Path, bytes: &[u8]) -> Result<(), CliError> {
-    let mut sink = OutputWriter::open(path)?;
-    let written = sink.out.write_all(bytes);
-    written.map_err(|why| sink.trouble(&why)).and_then(|()| sink.finish())
-}
-
-/// Whether a path stands for standard output.
-pub fn is_standard(path: &Path) -> bool {
-    path == Path::new("-")
 }
 
 /// A buffered writer to a file or to standard output.
@@ -67,23 +114,6 @@ impl Write for Out {
 }
 
 impl OutputWriter {
-    /// Writes to a file, but not over the one that is read; or to standard output.
-    pub fn create(path: Option<&Path>, input: &Path) -> Result<OutputWriter, CliError> {
-        let Some(path) = path.filter(|path| !is_standard(path)) else {
-            let out = BufWriter::new(Out::Direct(Box::new(io::stdout())));
-            return Ok(OutputWriter { path: "standard output".into(), out });
-        };
-        not_over(path, input)?;
-        OutputWriter::open(path)
-    }
-
-    fn open(path: &Path) -> Result<OutputWriter, CliError> {
-        // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
-        interrupt::heeded();
-        let out = Out::open(path).map_err(|why| write_error(path, &why))?;
-        Ok(OutputWriter { path: path.into(), out: BufWriter::new(out) })
-    }
-
     /// Turns a failed write into an error that names this file.
     pub fn trouble(&self, why: &io::Error) -> CliError {
         write_error(&self.path, why)
@@ -167,15 +197,5 @@ impl Write for &mut OutputWriter {
 
     fn flush(&mut self) -> io::Result<()> {
         self.out.flush()
-    }
-}
-
-/// What is read is not written over.
-pub fn not_over(path: &Path, input: &Path) -> Result<(), CliError> {
-    match (path.canonicalize(), input.canonicalize()) {
-        (Ok(one), Ok(other)) if one == other => {
-            Err(file_error(path, "this is the input file. Choose another path for the output."))
-        }
-        _ => Ok(()),
     }
 }

@@ -2,11 +2,11 @@
 
 use super::values::time;
 use crate::exit::{CliError, file_error};
-use crate::input_file::text;
-use crate::output_file::{is_standard, say_beside, write};
-use crate::terminal::{complain, report};
+use crate::input_file::InputFile;
+use crate::output_file::{OutputFile, print_beside};
+use crate::terminal::complain;
 use clap::Args;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use wavetank::explain;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Action;
@@ -22,7 +22,7 @@ use wavetank::timeline::{
 pub struct Source {
     /// The run: a file saved on the page, a recording, or a link; `-` is standard input
     #[arg(value_name = "FILE")]
-    pub file: PathBuf,
+    pub file: InputFile,
     /// Run until this time, such as 10s, 1500ms or 2m [default: the end of the recording]
     #[arg(long, value_name = "TIME", value_parser = time)]
     until: Option<u64>,
@@ -89,12 +89,12 @@ fn restrict_to_paper(recording: &mut Recording) {
 
 /// Reads a recording from a file or a shared link. Of a document with several branches, returns the current
 /// one.
-pub fn recording(path: &Path) -> Result<Recording, CliError> {
+pub fn recording(path: &InputFile) -> Result<Recording, CliError> {
     let link = path.to_str().filter(|text| is_link(text) && !path.exists());
     let (name, text) = match link {
         // A link is too long to quote in an error message.
         Some(link) => (Path::new("the link"), link.to_owned()),
-        None => (path, text(path, TEXT_MAX as u64)?),
+        None => (&**path, path.read_text(TEXT_MAX as u64)?),
     };
     if let runs @ 2.. = runs_in(&text).len() {
         let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
@@ -162,17 +162,17 @@ impl Saving {
         self,
         words: &str,
         recording: Option<&Recording>,
-        out: Option<&Path>,
+        out: Option<&OutputFile>,
     ) -> Result<(), CliError> {
-        say_beside(words, out)?;
+        print_beside(words, out)?;
         out.zip(recording).map_or(Ok(()), |(path, recording)| self.save(recording, path))
     }
 
-    pub fn save(self, recording: &Recording, path: &Path) -> Result<(), CliError> {
+    pub fn save(self, recording: &Recording, path: &OutputFile) -> Result<(), CliError> {
         let text = match self.digests {
             true => Document::with_digests(recording).map_err(|why| file_error(path, why))?.to_json(),
             false => recording.to_json(),
         };
-        if is_standard(path) { report(&(text + "\n")) } else { write(path, &text) }
+        path.write_text(&if path.is_stdout() { text + "\n" } else { text })
     }
 }

@@ -1,6 +1,8 @@
 //! Parses the values of flags: times, sizes, seeds and shards.
 
+use clap::builder::{PathBufValueParser, TypedValueParser};
 use std::ops::Range;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use wavetank::timeline::RUN_US_MAX;
 
@@ -130,4 +132,15 @@ fn whole(text: &str) -> Result<u64, String> {
 pub fn threads(asked: Option<u16>) -> usize {
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
     asked.map_or_else(cores, usize::from)
+}
+
+/// Returns the parser of a folder to write to. It refuses `-`, which elsewhere means standard output.
+pub fn output_folder() -> impl TypedValueParser<Value = PathBuf> {
+    PathBufValueParser::new().try_map(|path| {
+        if path == Path::new("-") {
+            Err("standard output is no folder; use ./- for one of that name")
+        } else {
+            Ok(path)
+        }
+    })
 }

@@ -5,8 +5,8 @@
 
 use crate::campaign::watchdog::AbortReason;
 use crate::exit::{CliError, file_error};
-use crate::input_file::text;
-use crate::output_file::write;
+use crate::input_file::InputFile;
+use crate::output_file::OutputFile;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -136,7 +136,7 @@ impl Shard {
             return Ok(None);
         }
 
-        let text = text(path, BYTES_MAX)?;
+        let text = InputFile::new(path).read_text(BYTES_MAX)?;
         let broken = |why: String| {
             file_error(
                 path,
@@ -171,7 +171,7 @@ impl Shard {
     pub fn save(&self, path: &Path) -> Result<(), CliError> {
         let text = serde_json::to_string(self)
             .map_err(|why| file_error(path, format!("can't be written ({why}).")))?;
-        write(path, &(text + "\n"))
+        OutputFile::new(path).write_text(&(text + "\n"))
     }
 
     /// Returns the first seed that has not been run.

@@ -3,14 +3,13 @@
 use crate::arguments::values::bytes;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::{count, json_line};
-use crate::input_file::text;
+use crate::input_file::InputFile;
 use crate::interrupt;
-use crate::output_file::{is_standard, not_over, say_beside, write};
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::report;
 use clap::Args;
 use serde::Serialize;
-use std::path::PathBuf;
 use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
 use wavetank::i18n::say;
 use wavetank::import::history::{Account, read_from};
@@ -21,7 +20,7 @@ use wavetank::layout::history::{picture, svg};
 pub struct CheckHistoryArgs {
     /// The history: Wavetank's, Jepsen's or Porcupine's; `-` is standard input
     #[arg(value_name = "FILE")]
-    file: PathBuf,
+    file: InputFile,
     /// The value that every key holds at the start, such as 0 [default: none]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
@@ -36,7 +35,7 @@ pub struct CheckHistoryArgs {
     json: bool,
     /// Draw the operations with the order that was found, or the one that fits nowhere
     #[arg(long, value_name = "FILE")]
-    svg: Option<PathBuf>,
+    svg: Option<OutputFile>,
 }
 
 /// The longest history, in bytes.
@@ -46,13 +45,11 @@ const TOLD: usize = 5;
 
 pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     let account = {
-        let text = text(&arguments.file, BYTES_MAX)?;
+        let text = arguments.file.read_text(BYTES_MAX)?;
         read_from(&text, arguments.initial.as_deref())
             .map_err(|why| file_error(&arguments.file, printable(&ended(&why))))?
     };
-    if let Some(path) = &arguments.svg {
-        not_over(path, &arguments.file)?;
-    }
+    check_outputs(&arguments.svg, [&arguments.file])?;
 
     let bounds = Bounds { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
     interrupt::heeded();
@@ -72,10 +69,9 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     } else {
         told(&account, &judgement, arguments)
     };
-    say_beside(&words, arguments.svg.as_deref())?;
+    print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
-        let drawn = svg(&picture(&account, &judgement));
-        if is_standard(path) { report(&drawn)? } else { write(path, &drawn)? }
+        path.write_text(&svg(&picture(&account, &judgement)))?;
     }
 
     let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));

@@ -4,13 +4,13 @@ use crate::arguments::recording::{Source, describe_recording_error};
 use crate::arguments::values::time;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::interrupt;
-use crate::output_file::OutputWriter;
+use crate::output_file::OutputFile;
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::complain;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
-use std::path::PathBuf;
 use wavetank::export::{Form, Listener, Moment, TellError, tell};
 use wavetank::i18n::Arg;
 use wavetank::sim::World;
@@ -26,9 +26,9 @@ pub struct ExportArgs {
     /// Begin at this time, such as 10s or 1500ms: only for Mermaid and PlantUML
     #[arg(long, value_name = "TIME", value_parser = time)]
     from: Option<u64>,
-    /// Write to this file [default: standard output]
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    /// Write to this file
+    #[arg(short, long, value_name = "FILE", default_value = "-")]
+    out: OutputFile,
 }
 
 /// Reads the name of a format, and lists them all in the help.
@@ -53,7 +53,8 @@ pub fn export(arguments: &ExportArgs) -> CliResult {
         return Err(file_error(file, why));
     }
 
-    let mut sink = OutputWriter::create(arguments.out.as_deref(), file)?;
+    check_outputs([&arguments.out], [file])?;
+    let mut sink = arguments.out.create()?;
     let done = {
         let (mut out, remark) = (&mut sink, |remark| complain(&String::from(remark)));
         let watch = Watch { end_us: recording.end.at_us, progress: ProgressLine::new() };

@@ -6,14 +6,15 @@
 mod campaign;
 
 use crate::arguments::recording::Saving;
-use crate::arguments::values::{deadline, length, seeds, shard, threads, wait};
+use crate::arguments::values::{deadline, length, output_folder, seeds, shard, threads, wait};
 use crate::campaign::shard::shard_seeds;
 use crate::campaign::shard_writer::how_far;
 use crate::commands::run::{broken, witness};
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{count, json_line};
 use crate::interrupt;
-use crate::output_file::{is_standard, say_beside};
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use campaign::{canary, work};
 use clap::{Args, ValueEnum};
@@ -71,13 +72,13 @@ pub struct FuzzArgs {
     #[arg(long)]
     json: bool,
     /// Write the recording of the first run with a violation to this file
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<OutputFile>,
     #[command(flatten)]
     saving: Saving,
     /// Write the recording of the first run without a violation to this file
     #[arg(long, value_name = "FILE")]
-    keep: Option<PathBuf>,
+    keep: Option<OutputFile>,
     /// First turn this rule off, and go on only if that is found [default rule: oneVotePerTerm]
     #[arg(long, value_name = "RULE", num_args = 0..=1, default_missing_value = "oneVotePerTerm")]
     pub canary: Option<Rule>,
@@ -86,7 +87,7 @@ pub struct FuzzArgs {
     pub finds_ok: bool,
     /// Run a campaign: keep the results of the shard as a file in this folder, and continue it if it is there. `wavetank
     /// merge` adds the files up
-    #[arg(long, value_name = "DIR", conflicts_with_all = ["out", "keep", "json"])]
+    #[arg(long, value_name = "DIR", conflicts_with_all = ["out", "keep", "json"], value_parser = output_folder())]
     out_dir: Option<PathBuf>,
     /// In a campaign, stop a run after this much real time, and count it as a find
     #[arg(long, value_name = "TIME", value_parser = wait, default_value = "10m", requires = "out_dir")]
@@ -176,11 +177,8 @@ impl FuzzArgs {
 }
 
 pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
-    if arguments.out.is_some() && arguments.out == arguments.keep {
-        return Err(CliError::Message(
-            "--out and --keep name the same file. Choose two different files.".into(),
-        ));
-    }
+    let outputs = arguments.out.iter().chain(&arguments.keep);
+    check_outputs(outputs.clone(), [])?;
 
     // A recording can't be longer than `RUN_US_MAX`, so a longer run could not be replayed.
     let ending_us = if let Ending::Never = arguments.ending { 0 } else { ENDING_US };
@@ -211,9 +209,7 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
 
     let words =
         if arguments.json { json(&config, arguments, &result) } else { told(&config, arguments, &result) };
-    // Where one of them goes to standard output, the words do not.
-    let beside = [&arguments.out, &arguments.keep].into_iter().flatten().find(|path| is_standard(path));
-    say_beside(&words, beside.map(PathBuf::as_path))?;
+    print_beside(&words, outputs)?;
     for (run, path) in [(&result.first, &arguments.out), (&result.held, &arguments.keep)] {
         if let (Some(run), Some(path)) = (run, path) {
             arguments.saving.save(&run.recording, path)?;

@@ -2,8 +2,10 @@
 
 use crate::builtin_lessons::lesson_text;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
-use crate::output_file::{not_over, write_bytes};
-use crate::terminal::{complain, report};
+use crate::input_file::InputFile;
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
+use crate::terminal::complain;
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::Read;
@@ -16,10 +18,10 @@ use wavetank::i18n::say;
 pub struct GradeArgs {
     /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
     #[arg(value_name = "FILE", required = true)]
-    files: Vec<PathBuf>,
+    files: Vec<InputFile>,
     /// The lesson that was to be done: its file, or the name of a built-in one, such as votes
     #[arg(long, value_name = "LESSON")]
-    assignment: PathBuf,
+    assignment: InputFile,
     /// Where students opened the lesson, such as course/week2/quiz.md [default: by its place below a course.md]
     #[arg(long)]
     address: Option<String>,
@@ -28,7 +30,7 @@ pub struct GradeArgs {
     format: GradeFormatArg,
     /// Also write the grades as a workbook for Excel, such as grades.xlsx
     #[arg(long, value_name = "FILE")]
-    xlsx: Option<PathBuf>,
+    xlsx: Option<OutputFile>,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -64,8 +66,8 @@ checked in this way; a file that was edited since it was saved is reported.";
 pub fn grade(arguments: &GradeArgs) -> CliResult {
     let lesson = &arguments.assignment;
     // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
-    let file = std::path::absolute(lesson).ok().filter(|file| file.is_file());
-    let class = Class::new(&file.as_ref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
+    let file = std::path::absolute(&**lesson).ok().filter(|file| file.is_file());
+    let class = Class::new(&file.as_deref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
     let mut class = class.map_err(|why| file_error(lesson, why))?;
     if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
         class.set_address(&address);
@@ -80,10 +82,10 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     let text = text.ok_or_else(no_files)?;
 
     if let Some(path) = &arguments.xlsx {
-        arguments.files.iter().chain([lesson]).try_for_each(|input| not_over(path, input))?;
-        write_bytes(path, &workbook(&class.table()))?;
+        check_outputs([path], arguments.files.iter().chain([lesson]))?;
+        path.write_bytes(&workbook(&class.table()))?;
     }
-    report(&text)?;
+    print_beside(&text, &arguments.xlsx)?;
     Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
@@ -95,18 +97,22 @@ fn address_in_course(file: &Path) -> Option<String> {
     Some(format!("course/{}", below.to_string_lossy()))
 }
 
-fn read_class(class: &mut Class, paths: &[PathBuf]) -> Result<(), CliError> {
+fn read_class(class: &mut Class, paths: &[InputFile]) -> Result<(), CliError> {
     if let [archive] = paths
         && is_archive(archive)
     {
         if size(archive) > ARCHIVE_MAX {
             return Err(file_error(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
         }
-        let bytes = fs::read(archive).map_err(|why| read_error(archive, &why))?;
+        let bytes = archive.read_bytes(ARCHIVE_MAX).map_err(|why| read_error(archive, &why))?;
         return class.add_archive(&bytes, &|_| ()).map_err(|why| file_error(archive, why));
     }
     for (name, path) in listed(paths)? {
-        let read = || read(&path).map_err(|why| say!("grade-unreadable", why = why.to_string()));
+        let read = || {
+            InputFile::new(&path)
+                .read_bytes(ARCHIVE_MAX)
+                .map_err(|why| say!("grade-unreadable", why = why.to_string()))
+        };
         class.add(&name, size(&path), &read).map_err(|why| CliError::Message(why.into()))?;
     }
     Ok(())
@@ -120,19 +126,12 @@ fn size(path: &Path) -> u64 {
     fs::metadata(path).map_or(0, |metadata| metadata.len())
 }
 
-/// A pipe has no size, so reading has its own limit.
-fn read(path: &Path) -> std::io::Result<Vec<u8>> {
-    let file: Box<dyn Read> =
-        if path == Path::new("-") { Box::new(std::io::stdin()) } else { Box::new(fs::File::open(path)?) };
-    let mut bytes = Vec::new();
-    file.take(ARCHIVE_MAX).read_to_end(&mut bytes).map(|_| bytes)
-}
-
 /// All files, each with its path below its argument, or with its whole path where that alone tells files apart.
-fn listed(paths: &[PathBuf]) -> Result<Vec<(String, PathBuf)>, CliError> {
+fn listed(paths: &[InputFile]) -> Result<Vec<(String, PathBuf)>, CliError> {
     let slashed = |path: &Path| path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
     let mut files = Vec::new();
     for path in paths {
+        let path: &Path = path;
         let (folder, mut below) =
             (if path.is_dir() { path } else { path.parent().unwrap_or(path) }, Vec::new());
         walk(path, &mut below)?;

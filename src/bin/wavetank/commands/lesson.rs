@@ -4,10 +4,10 @@ use crate::arguments::search_limits::{Limits, end, look};
 use crate::builtin_lessons::{lesson_text, lessons};
 use crate::commands::search::tell;
 use crate::exit::{CliOutcome, CliResult, file_error};
+use crate::input_file::InputFile;
 use crate::terminal::report;
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
 use wavetank::learn::lesson::{
     Flaw, Lesson, Script, judge_presented, parse, parse_presented, shorten, without_solutions,
 };
@@ -25,7 +25,7 @@ enum What {
     Check {
         /// Lesson files (`wavetank help lessons` describes them), or names of built-in lessons
         #[arg(value_name = "FILE", required = true)]
-        files: Vec<PathBuf>,
+        files: Vec<InputFile>,
         /// Print the cluster's state in each step: as it opens, after the predicted event, and after each solution
         #[arg(long)]
         states: bool,
@@ -34,7 +34,7 @@ enum What {
     Par {
         /// Lesson file, or the name of a built-in lesson
         #[arg(value_name = "FILE")]
-        file: PathBuf,
+        file: InputFile,
         #[command(flatten)]
         limits: Limits,
     },
@@ -44,7 +44,7 @@ enum What {
     Export {
         /// Lesson file, or the name of a built-in lesson
         #[arg(value_name = "FILE")]
-        file: PathBuf,
+        file: InputFile,
         /// Print the students' copy, without right answers, reasons and solutions
         #[arg(long)]
         no_solutions: bool,
@@ -63,7 +63,7 @@ pub fn lesson(arguments: &LessonArgs) -> CliResult {
     }
 }
 
-fn export(file: &Path, no_solutions: bool) -> CliResult {
+fn export(file: &InputFile, no_solutions: bool) -> CliResult {
     let mut text = lesson_text(file)?;
     if no_solutions {
         text = without_solutions(&text).map_err(|flaws| file_error(file, &flaws[0]))?;
@@ -71,7 +71,7 @@ fn export(file: &Path, no_solutions: bool) -> CliResult {
     report(&text).map(|()| CliOutcome::Success)
 }
 
-fn par(file: &Path, limits: &Limits) -> CliResult {
+fn par(file: &InputFile, limits: &Limits) -> CliResult {
     let text = lesson_text(file)?;
     let lesson = parse(&text).map_err(|flaws| file_error(file, flaws[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
@@ -92,7 +92,7 @@ fn par(file: &Path, limits: &Limits) -> CliResult {
 }
 
 /// Shortens the lesson's own solutions, and prints the best one.
-fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CliResult {
+fn shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
     let step = lesson.first_task();
     let task = lesson.task(step).map_err(|flaw| file_error(file, flaw.to_string()))?;
     let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
@@ -107,7 +107,7 @@ fn shortest_known(file: &Path, text: &str, lesson: &Lesson) -> CliResult {
     Ok(CliOutcome::Success)
 }
 
-fn check(files: &[PathBuf], states: bool) -> CliResult {
+fn check(files: &[InputFile], states: bool) -> CliResult {
     let (mut output, mut good) = (String::new(), true);
     for path in files {
         let text = lesson_text(path)?;

@@ -1,16 +1,15 @@
 //! `wavetank measure`: an experiment on all cores.
 
 use crate::arguments::values::threads;
-use crate::exit::{CliError, CliOutcome, CliResult, file_error};
+use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::json_line;
 use crate::interrupt;
-use crate::output_file::{is_standard, say_beside, write};
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::report;
 use clap::Args;
 use serde::Serialize;
 use serde_json::Number;
-use std::path::{Path, PathBuf};
 use wavetank::explore::measure::{Curve, Distribution, Experiment, Results, Statistic, preset_names};
 
 #[derive(Args)]
@@ -35,13 +34,13 @@ pub struct MeasureArgs {
     json: bool,
     /// Write every run's value as CSV
     #[arg(long, value_name = "FILE")]
-    csv: Option<PathBuf>,
+    csv: Option<OutputFile>,
     /// Write the plot as SVG
     #[arg(long, value_name = "FILE")]
-    svg: Option<PathBuf>,
+    svg: Option<OutputFile>,
     /// Write the worst run, which opens on the page just before the moment that matters
     #[arg(short, long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    out: Option<OutputFile>,
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
     threads: Option<u16>,
@@ -64,23 +63,15 @@ impl MeasureArgs {
         Experiment::parse(&lines.join("\n")).map_err(|why| CliError::Message(why.to_string()))
     }
 
-    /// The file that goes to standard output, if one does. No two results may go to one place.
-    fn find_standard_output(&self) -> Result<Option<&Path>, CliError> {
-        let paths: Vec<&Path> =
-            [&self.csv, &self.svg, &self.out].into_iter().filter_map(Option::as_deref).collect();
-        let standard = paths.iter().copied().find(|path| is_standard(path));
-        let shared = (1..paths.len()).find(|at| paths[..*at].contains(&paths[*at])).map(|at| paths[at]);
-        match shared.or(standard.filter(|_| self.json)) {
-            Some(path) => {
-                Err(file_error(path, "two results would be written there. Give each a file of its own."))
-            }
-            None => Ok(standard),
-        }
+    fn outputs(&self) -> impl Iterator<Item = &OutputFile> {
+        self.csv.iter().chain(&self.svg).chain(&self.out)
     }
 }
 
 pub fn measure(arguments: &MeasureArgs) -> CliResult {
-    let (experiment, standard) = (arguments.read_experiment()?, arguments.find_standard_output()?);
+    let experiment = arguments.read_experiment()?;
+    let json_output = arguments.json.then(|| OutputFile::new("-"));
+    check_outputs(arguments.outputs().chain(&json_output), [])?;
 
     interrupt::heeded();
     let mut progress = ProgressLine::new();
@@ -96,14 +87,12 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
         true => json_line(&summarise(&results, &distributions)),
         false => tabulate(&results, &distributions),
     };
-    say_beside(&words, standard)?;
-    let save = |path: &Path, text: String| {
-        if is_standard(path) { report(&text) } else { write(path, &text) }
-    };
-    arguments.csv.iter().try_for_each(|path| save(path, results.to_csv()))?;
-    arguments.svg.iter().try_for_each(|path| save(path, results.to_svg()))?;
+    print_beside(&words, arguments.outputs())?;
+
+    arguments.csv.iter().try_for_each(|path| path.write_text(&results.to_csv()))?;
+    arguments.svg.iter().try_for_each(|path| path.write_text(&results.to_svg()))?;
     if let Some(path) = &arguments.out {
-        record_worst(&results, &distributions).into_iter().try_for_each(|run| save(path, run))?;
+        record_worst(&results, &distributions).into_iter().try_for_each(|run| path.write_text(&run))?;
     }
     Ok(if results.is_complete() { CliOutcome::Success } else { CliOutcome::Interrupted })
 }

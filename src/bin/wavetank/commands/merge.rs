@@ -2,13 +2,13 @@
 //! each finding.
 
 use crate::arguments::recording::describe_recording_error;
-use crate::arguments::values::threads;
+use crate::arguments::values::{output_folder, threads};
 use crate::campaign::shard::{Find, Recipe, Shard, Sums, What, shard_of};
 use crate::campaign::watchdog::AbortReason;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::{count, json_line, lasting};
 use crate::interrupt;
-use crate::output_file::write;
+use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
 use crate::terminal::report;
 use clap::Args;
@@ -33,7 +33,7 @@ pub struct MergeArgs {
     #[arg(value_name = "DIR", required = true)]
     folders: Vec<PathBuf>,
     /// Write a small run of each find to this folder [default: the first DIR]
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", value_parser = output_folder())]
     out_dir: Option<PathBuf>,
     /// Maximum number of recordings to try for each find
     #[arg(long, value_name = "N", default_value_t = 20_000)]
@@ -308,7 +308,7 @@ fn save(like: &Fingerprint, recording: &Recording, folder: &Path) -> Result<Path
         folder.join(format!("{}-{rule}-{}.wavetank.json", like.property.word(), kinds.replace(", ", "-")));
     let document = Document::with_digests(recording).map_err(|why| file_error(&path, why))?;
     let document = Document { name: format!("{property} ({rule})"), ..document };
-    write(&path, &document.to_json())?;
+    OutputFile::new(&path).write_text(&document.to_json())?;
     Ok(path)
 }
 
@@ -317,7 +317,7 @@ fn save_guest(check: &str, run: &Document, folder: &Path) -> Result<PathBuf, Cli
     // The name comes from a file, and must not lead out of the folder.
     let name: String = check.chars().filter(char::is_ascii_alphanumeric).collect();
     let path = folder.join(format!("{name}.wavetank.json"));
-    write(&path, &run.to_json())?;
+    OutputFile::new(&path).write_text(&run.to_json())?;
     Ok(path)
 }
 

@@ -1,8 +1,9 @@
 //! `wavetank new`: writes starter code for a user's own Raft server, and the library that it imports.
 
+use crate::arguments::values::output_folder;
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::quoted;
-use crate::output_file::write;
+use crate::output_file::OutputFile;
 use crate::terminal::report;
 use clap::{Args, ValueEnum};
 use std::fs;
@@ -13,7 +14,7 @@ pub struct NewArgs {
     /// The language of your server
     language: Language,
     /// Where to put the two files
-    #[arg(value_name = "DIR", default_value = ".")]
+    #[arg(value_name = "DIR", default_value = ".", value_parser = output_folder())]
     folder: PathBuf,
 }
 
@@ -36,7 +37,7 @@ pub fn new(NewArgs { language, folder }: &NewArgs) -> CliResult {
     }
 
     fs::create_dir_all(folder).map_err(|why| write_error(folder, &why))?;
-    files.iter().try_for_each(|(name, text)| write(&folder.join(name), text))?;
+    files.iter().try_for_each(|(name, text)| OutputFile::new(folder.join(name)).write_text(text))?;
 
     let [starter, kit] =
         [&starter, &kit].map(|path| path.strip_prefix(".").unwrap_or(path).to_string_lossy());

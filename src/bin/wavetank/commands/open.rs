@@ -3,7 +3,7 @@
 
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::{count, json_line};
-use crate::input_file::{files_in, pieces};
+use crate::input_file::{InputFile, files_in};
 use crate::interrupt;
 use crate::progress::ProgressLine;
 use crate::terminal::{complain, report};
@@ -11,7 +11,6 @@ use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
 use wavetank::check::goal::Goal;
 use wavetank::i18n::all;
 use wavetank::import::account::{Account, Leader};
@@ -25,7 +24,7 @@ use wavetank::import::{
 pub struct OpenArgs {
     /// Files or folders of one or several servers, packed with gzip or not; `-` is standard input. `wavetank help foreign-files` lists the kinds
     #[arg(value_name = "FILE", required = true)]
-    files: Vec<PathBuf>,
+    files: Vec<InputFile>,
     /// Print everything that was read, and the verdicts, as one line of JSON
     #[arg(long)]
     json: bool,
@@ -70,7 +69,7 @@ pub fn open(arguments: &OpenArgs) -> CliResult {
 
 /// Reads files and folders. The flag is `false` if a file named directly was unreadable; unreadable files in
 /// a folder only cause a warning.
-fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), CliError> {
+fn read_all(paths: &[InputFile]) -> Result<(Vec<Reading>, bool), CliError> {
     let (mut readings, mut all_read) = (Vec::new(), true);
     for path in paths {
         let is_folder = path.is_dir();
@@ -89,11 +88,11 @@ fn read_all(paths: &[PathBuf]) -> Result<(Vec<Reading>, bool), CliError> {
 }
 
 /// Reads a file in pieces: some logs are larger than the memory.
-fn read(path: &Path) -> Result<Reading, CliError> {
+fn read(path: &InputFile) -> Result<Reading, CliError> {
     let mut intake = Intake::new(&name(path));
     let mut progress = ProgressLine::new();
     let mut read = 0_u64;
-    pieces(path, |piece| {
+    path.read_chunks(|piece| {
         if interrupt::asked() {
             return Err(CliError::Interrupted(format!(
                 "{}: stopped by Ctrl-C before the end of the file.",
@@ -108,8 +107,8 @@ fn read(path: &Path) -> Result<Reading, CliError> {
 }
 
 /// Returns the whole path as the file's name, since servers' files often differ only in their folders.
-fn name(path: &Path) -> String {
-    if path == Path::new("-") { "standard input".into() } else { path.display().to_string() }
+fn name(path: &InputFile) -> String {
+    if path.is_stdin() { "standard input".into() } else { path.display().to_string() }
 }
 
 /// The merged log of one cluster, with the results of checking it.

@@ -5,11 +5,13 @@ use crate::arguments::search_limits::{HIGHEST, Limits, bounds, end, explored, fl
 use crate::commands::search::tell;
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{count, json_line};
+use crate::input_file::{InputFile, read_state};
+use crate::output_file::OutputFile;
+use crate::overwrite_check::check_outputs;
 use crate::terminal::complain;
 use crate::unreachable_state::unreachable;
 use clap::Args;
 use serde::Serialize;
-use std::path::PathBuf;
 use wavetank::explore::{
     self, Answer, Ended, Found, Gesture, Grain, Search, crashed, extent, fresh, search_for,
 };
@@ -19,7 +21,7 @@ use wavetank::timeline::Recording;
 
 #[derive(Args)]
 pub struct ReachArgs {
-    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen
+    /// The state, such as 'S1:L2 112 c1 / S2:F2 11 / S3:x1 1' or 'S1: 5 6 7 / S2: 5 8 / S3: *'; what is left out is chosen. `-` is standard input
     #[arg(value_name = "STATE")]
     state: String,
     /// The size of the cluster; servers that were not typed may have any log [default: as typed, or larger if only that works]
@@ -34,13 +36,19 @@ pub struct ReachArgs {
     #[arg(long)]
     json: bool,
     /// Write the run to this file, as a recording
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<OutputFile>,
     #[command(flatten)]
     saving: Saving,
 }
 
-pub fn reach(arguments: &ReachArgs) -> CliResult {
+pub fn reach(mut arguments: ReachArgs) -> CliResult {
+    if arguments.state == "-" {
+        check_outputs(&arguments.out, [&InputFile::new("-")])?;
+    }
+    arguments.state = read_state(&arguments.state)?;
+    let arguments = &arguments;
+
     let wrong = |why: String| CliError::Message(format!("the state: {why}."));
     let mut pattern = Pattern::parse(&arguments.state).map_err(wrong)?;
     let rules = arguments.limits.rules();
@@ -172,7 +180,7 @@ fn answer(
         recording,
     };
     let words = if arguments.json { json_line(&line) } else { words.to_owned() };
-    arguments.saving.deliver(&words, recording, arguments.out.as_deref())
+    arguments.saving.deliver(&words, recording, arguments.out.as_ref())
 }
 
 /// Describes how far an unsuccessful search went, and which limits to change.

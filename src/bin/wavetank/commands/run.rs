@@ -4,7 +4,8 @@ use crate::arguments::recording::{Source, describe_recording_error};
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
 use crate::formatting::{count, json_line};
 use crate::interrupt;
-use crate::output_file::{OutputWriter, say_beside};
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::unreachable_state::against_start;
 use clap::Args;
@@ -12,7 +13,6 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io;
-use std::path::PathBuf;
 use wavetank::check::Violation;
 use wavetank::explain::{Scene, sentence};
 use wavetank::export::trace::Trace;
@@ -28,7 +28,7 @@ pub struct RunArgs {
     source: Source,
     /// Write the trace to this file, one line of JSON per event
     #[arg(long, value_name = "FILE")]
-    trace: Option<PathBuf>,
+    trace: Option<OutputFile>,
     /// Print the run's digest, which is the same for equal runs
     #[arg(long)]
     digest: bool,
@@ -43,8 +43,8 @@ const TERMS_MAX: usize = 12;
 pub fn run(arguments: &RunArgs) -> CliResult {
     let file = &arguments.source.file;
     let recording = arguments.source.recording()?;
-    let mut sink =
-        arguments.trace.as_deref().map(|path| OutputWriter::create(Some(path), file)).transpose()?;
+    check_outputs(&arguments.trace, [file])?;
+    let mut sink = arguments.trace.as_ref().map(OutputFile::create).transpose()?;
 
     let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     let mut listeners = (sink.as_mut().map(Trace::new), witness);
@@ -61,7 +61,7 @@ pub fn run(arguments: &RunArgs) -> CliResult {
 
     let words =
         if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
-    say_beside(&words, arguments.trace.as_deref())?;
+    print_beside(&words, &arguments.trace)?;
     Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
 

@@ -5,11 +5,13 @@ use crate::arguments::search_limits::{HIGHEST, Limits, bounds, end, explored, fl
 use crate::commands::run::{Broken, violations};
 use crate::exit::{CliError, CliResult, file_error};
 use crate::formatting::{count, json_line};
+use crate::input_file::{InputFile, read_state};
+use crate::output_file::OutputFile;
+use crate::overwrite_check::check_outputs;
 use crate::unreachable_state::warn;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
-use std::path::PathBuf;
 use wavetank::check::goal::Goal;
 use wavetank::explain::{Kind, Scene, sentence};
 use wavetank::explore::{Bounds, Ended, Found, Gesture, Grain, Model, Search, arrive, at_rest, fresh};
@@ -30,12 +32,12 @@ pub struct SearchArgs {
     state: Option<String>,
     /// Start from the end of this recording instead
     #[arg(long, value_name = "FILE", conflicts_with_all = ["servers", "off"])]
-    from: Option<PathBuf>,
+    from: Option<InputFile>,
     #[command(flatten)]
     limits: Limits,
     /// Write the run to this file, as a recording
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<OutputFile>,
     #[command(flatten)]
     saving: Saving,
     /// Print the result as one line of JSON
@@ -44,6 +46,7 @@ pub struct SearchArgs {
 }
 
 pub fn search_for(arguments: &SearchArgs) -> CliResult {
+    check_outputs(&arguments.out, &arguments.from)?;
     let start = start(arguments)?;
     let within = within(arguments, &start)?;
     let found = look(&within);
@@ -71,11 +74,8 @@ pub fn search_for(arguments: &SearchArgs) -> CliResult {
         recording: recording.as_ref(),
     };
     let words = if arguments.json { json_line(&line) } else { words };
-    arguments.saving.deliver(
-        &words,
-        recording.as_ref(),
-        arguments.out.as_deref().filter(|_| run.is_some()),
-    )?;
+    let out = if run.is_some() { arguments.out.as_ref() } else { None };
+    arguments.saving.deliver(&words, recording.as_ref(), out)?;
     Ok(end(found.ended))
 }
 
@@ -103,6 +103,10 @@ fn start(arguments: &SearchArgs) -> Result<Run, CliError> {
             at_rest(&run).map_err(|why| file_error(path, why))
         }
         (None, Some(state)) => {
+            if state == "-" {
+                check_outputs(&arguments.out, [&InputFile::new("-")])?;
+            }
+            let state = &read_state(state)?;
             let setup = Setup { rules_off: off, ..Setup::new(1, 1) };
             let run = Run::from_start(&setup, Start::State(wavetank::sim::notation::start_text(state)));
             let run =
@@ -163,9 +167,9 @@ pub fn tell(
         let _ = writeln!(text, "{number:>3}. {step}.");
         let scene = Scene::of(run);
         for event in run.events().iter().filter(|event| event.id.0 >= told) {
-            let output = sentence(event, scene);
-            if !matches!(output.kind, Kind::Network | Kind::Action | Kind::Disk) {
-                let _ = writeln!(text, "     {output}");
+            let line = sentence(event, scene);
+            if !matches!(line.kind, Kind::Network | Kind::Action | Kind::Disk) {
+                let _ = writeln!(text, "     {line}");
             }
         }
         told = run.world().events();

@@ -2,17 +2,13 @@
 
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::json_line;
-use crate::input_file::text;
+use crate::input_file::read_state;
 use crate::terminal::report;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
-use std::path::Path;
 use wavetank::explore::sheet::AnswerSheet;
 use wavetank::sim::notation::Pattern;
-
-/// The longest state on standard input, in bytes.
-const STATE_MAX: u64 = 100_000;
 
 #[derive(Args)]
 pub struct SheetArgs {
@@ -38,8 +34,7 @@ struct Line<'a> {
 
 pub fn sheet(arguments: &SheetArgs) -> CliResult {
     let wrong = |why: String| CliError::Message(format!("the state: {why}."));
-    let state =
-        if arguments.state == "-" { text(Path::new("-"), STATE_MAX)? } else { arguments.state.clone() };
+    let state = read_state(&arguments.state)?;
     let mut pattern = Pattern::parse_lenient(&state).map_err(wrong)?;
     if let Some(size) = arguments.servers {
         pattern = pattern

@@ -4,13 +4,14 @@ use crate::arguments::recording::{Saving, describe_recording_error, recording};
 use crate::commands::run::{Broken, broken, violations, witness};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::{count, json_line};
+use crate::input_file::InputFile;
 use crate::interrupt;
-use crate::output_file::not_over;
+use crate::output_file::OutputFile;
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::{complain, report};
 use clap::Args;
 use serde::Serialize;
-use std::path::{Path, PathBuf};
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
 use wavetank::explore::{NotShrunk, Target, shrink};
@@ -21,7 +22,7 @@ use wavetank::timeline::Recording;
 pub struct ShrinkArgs {
     /// The recording; `-` is standard input
     #[arg(value_name = "FILE")]
-    file: PathBuf,
+    file: InputFile,
     /// The property that must still be violated, such as ElectionSafety [default: the first one violated]
     #[arg(long, value_name = "PROPERTY", value_parser = property)]
     property: Option<Property>,
@@ -32,8 +33,8 @@ pub struct ShrinkArgs {
     #[arg(long, value_name = "N", default_value_t = 100_000)]
     replays: u32,
     /// Write the small recording to this file [default: standard output]
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<OutputFile>,
     #[command(flatten)]
     saving: Saving,
     /// Print the result as one line of JSON
@@ -55,9 +56,7 @@ fn property(text: &str) -> Result<Property, String> {
 pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let file = &arguments.file;
     let large = recording(file)?;
-    if let Some(out) = &arguments.out {
-        not_over(out, file)?;
-    }
+    check_outputs(&arguments.out, [file])?;
     let target = match (&arguments.goal, arguments.property) {
         (Some(goal), _) => Target::Goal(goal.clone()),
         (None, Some(property)) => Target::Property(property),
@@ -100,7 +99,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
         arguments.saving.deliver(
             &json(&large, Some(&small), shrunk.replays, end),
             Some(&small),
-            arguments.out.as_deref(),
+            arguments.out.as_ref(),
         )?;
         return Ok(end);
     }
@@ -119,7 +118,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
         if !early.is_empty() {
             complain(early.trim_end());
         }
-        return arguments.saving.save(&small, Path::new("-")).map(|()| end);
+        return arguments.saving.save(&small, &OutputFile::new("-")).map(|()| end);
     };
 
     let mut text = format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small));

@@ -3,13 +3,15 @@
 mod campaign;
 mod junit;
 mod lab;
+mod server_files;
 
 use crate::arguments::values;
-use crate::arguments::values::threads;
-use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::arguments::values::{output_folder, threads};
+use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::formatting::{count, json_line, quoted};
 use crate::interrupt;
-use crate::output_file::write;
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::{complain, report};
 use clap::Args;
@@ -41,10 +43,10 @@ pub struct TestArgs {
     json: bool,
     /// Also write a JUnit XML report, with one test case for each stage
     #[arg(long, value_name = "FILE")]
-    junit: Option<PathBuf>,
+    junit: Option<OutputFile>,
     /// Where to write the first failing run, which opens on the page
-    #[arg(long, value_name = "FILE", default_value = "failure.wavetank.json")]
-    out: PathBuf,
+    #[arg(short, long, value_name = "FILE", default_value = "failure.wavetank.json")]
+    out: OutputFile,
     /// The real time that your server may take for one step
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = values::wait)]
     step_limit: Duration,
@@ -59,7 +61,7 @@ pub struct TestArgs {
     #[arg(long, value_name = "I/N", value_parser = values::shard, requires = "seeds")]
     shard: Option<(u64, u64)>,
     /// The campaign's folder, for `wavetank merge`
-    #[arg(long, value_name = "DIR", requires = "seeds")]
+    #[arg(long, value_name = "DIR", requires = "seeds", value_parser = output_folder())]
     out_dir: Option<PathBuf>,
     /// Your server, such as: python3 server.py
     #[arg(value_name = "PROGRAM", required_unless_present = "lab", trailing_var_arg = true)]
@@ -108,9 +110,17 @@ enum Status {
 }
 
 pub fn test(arguments: &TestArgs) -> CliResult {
+    check_outputs(arguments.outputs(), [])?;
+    for output in arguments.outputs() {
+        if server_files::is_server_file(output, &arguments.program, arguments.lab.folder.as_deref()) {
+            let why = "this may be a file of the server under test. Choose another path for the output.";
+            return Err(file_error(output, why));
+        }
+    }
+
     // If this run ends without a verdict, a grader must not find the previous student's.
-    if let Some(path) = arguments.junit.as_ref().filter(|path| path.is_file()) {
-        write(path, "")?;
+    if let Some(path) = arguments.junit.as_ref().filter(|path| !path.is_stdout() && path.is_file()) {
+        path.write_text("")?;
     }
     if let Some(folder) = &arguments.lab.folder {
         return lab::test(arguments, folder);
@@ -155,7 +165,7 @@ fn stages(arguments: &TestArgs, suite: &Suite) -> CliResult {
                     format!("Stage {}, {stage:?}", stage as u8),
                     format!(" This stage adds {}.", stage.task()),
                 );
-                report(&result.told(&head, &task, &stages, arguments.keep_going))?;
+                arguments.print(&result.told(&head, &task, &stages, arguments.keep_going))?;
             }
         }
         stages.push(result);
@@ -174,12 +184,12 @@ fn finish(arguments: &TestArgs, stages: Vec<StageResult>, ending: &str) -> CliRe
     let passed = stages.iter().all(|stage| stage.status == Status::Passed);
     let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
     if arguments.json {
-        report(&json_line(&results))?;
+        arguments.print(&json_line(&results))?;
     } else if passed {
-        report(ending)?;
+        arguments.print(ending)?;
     }
     if let Some(path) = &arguments.junit {
-        write(path, &junit::report(&results))?;
+        path.write_text(&junit::report(&results))?;
     }
     Ok(if passed { CliOutcome::Success } else { CliOutcome::Negative })
 }
@@ -219,11 +229,14 @@ impl StageResult {
         self.status = if self.outcome.failure.is_some() { Status::Failed } else { Status::Passed };
         let Some(failure) = &self.outcome.failure else { return };
         self.repeat = Some(repeat);
-        match failure.run.as_ref().filter(|_| saves).map(|run| write(&arguments.out, &run.to_json())) {
-            Some(Ok(())) => self.file = Some(arguments.out.display().to_string()),
-            // The verdict matters more than its file.
-            Some(Err(CliError::Message(why))) => complain(&why),
-            _ => {}
+
+        if saves && let Some(run) = &failure.run {
+            match arguments.out.write_text(&run.to_json()) {
+                Ok(()) if !arguments.out.is_stdout() => self.file = Some(arguments.out.display().to_string()),
+                // The verdict matters more than its file.
+                Err(CliError::Message(why)) => complain(&why),
+                _ => {}
+            }
         }
     }
 
@@ -263,6 +276,14 @@ impl StageResult {
 }
 
 impl TestArgs {
+    fn outputs(&self) -> impl Iterator<Item = &OutputFile> {
+        self.junit.iter().chain([&self.out])
+    }
+
+    fn print(&self, text: &str) -> Result<(), CliError> {
+        print_beside(text, self.outputs())
+    }
+
     fn repeat(&self, stage: Stage) -> String {
         let mut command = format!("wavetank test --stage {}", stage as u8);
         if self.seed != 0 {

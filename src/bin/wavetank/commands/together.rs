@@ -1,10 +1,12 @@
 //! `wavetank together`: searches for violations that occur only when several rules are off at once.
 
-use crate::arguments::values::threads;
-use crate::exit::{CliError, CliOutcome, CliResult, file_error};
-use crate::formatting::count;
+use crate::arguments::values::{output_folder, threads};
+use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
+use crate::formatting::{count, json_line};
+use crate::input_file::InputFile;
 use crate::interrupt::heeded;
-use crate::output_file::write;
+use crate::output_file::OutputFile;
+use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::complain;
 use clap::Args;
@@ -17,14 +19,14 @@ use wavetank::raft::Rules;
 
 #[derive(Args)]
 pub struct TogetherArgs {
-    /// File of facts, one line of JSON each; missing ones are computed and added, which takes hours from scratch
+    /// File of facts, one line of JSON each; missing ones are computed and added, which takes hours from scratch. With `-`, all facts are printed at the end
     #[arg(value_name = "FACTS")]
-    facts: PathBuf,
+    facts: InputFile,
     /// Write the table to this file, as Markdown
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<OutputFile>,
     /// Write a recording of each row to this folder
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", value_parser = output_folder())]
     recordings: Option<PathBuf>,
     /// Examine at most this many missing sets of rules [default: all]
     #[arg(long, value_name = "N", default_value_t = usize::MAX, hide_default_value = true)]
@@ -38,6 +40,10 @@ pub struct TogetherArgs {
 }
 
 pub fn together(arguments: &TogetherArgs) -> CliResult {
+    let facts_file = OutputFile::new(&*arguments.facts);
+    check_outputs(&arguments.out, [&arguments.facts])?;
+    check_outputs(arguments.out.iter().chain([&facts_file]), [])?;
+
     let goal = "violated"
         .parse()
         .map_err(|why: wavetank::check::goal::GoalError| CliError::Message(why.to_string()))?;
@@ -50,6 +56,9 @@ pub fn together(arguments: &TogetherArgs) -> CliResult {
 
     let mut facts = read(&arguments.facts)?;
     let end = gather(arguments, &search, &mut facts)?;
+    if facts_file.is_stdout() {
+        write_facts(&facts_file, &facts)?;
+    }
 
     let rows = rows(&facts);
     if let Some(folder) = &arguments.recordings {
@@ -58,16 +67,21 @@ pub fn together(arguments: &TogetherArgs) -> CliResult {
         }
     }
     if let Some(path) = &arguments.out {
-        write(path, &document(&facts))?;
+        path.write_text(&document(&facts))?;
     }
     Ok(end)
 }
 
-fn read(path: &Path) -> Result<Vec<Fact>, CliError> {
-    let text = match std::fs::read_to_string(path) {
+fn write_facts(file: &OutputFile, facts: &[Fact]) -> Result<(), CliError> {
+    file.write_text(&facts.iter().map(|fact| json_line(&fact)).collect::<String>())
+}
+
+fn read(path: &InputFile) -> Result<Vec<Fact>, CliError> {
+    let bytes = match path.read_bytes(u64::MAX) {
         Err(why) if why.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
-        text => text.map_err(|why| file_error(path, format!("can't be read ({why}).")))?,
+        bytes => bytes.map_err(|why| read_error(path, &why))?,
     };
+    let text = String::from_utf8_lossy(&bytes);
     let fact = |(number, line): (usize, &str)| {
         serde_json::from_str(line).map_err(|why| file_error(path, format!("line {}: {why}.", number + 1)))
     };
@@ -104,10 +118,9 @@ fn gather(arguments: &TogetherArgs, search: &Search, facts: &mut Vec<Fact>) -> C
                 });
                 let Some(fact) = fact else { return Ok(CliOutcome::Interrupted) };
                 facts.push(fact);
-                let line = |fact: &Fact| {
-                    serde_json::to_string(fact).map_or_else(|_| String::new(), |line| line + "\n")
-                };
-                write(&arguments.facts, &facts.iter().map(line).collect::<String>())?;
+                if !arguments.facts.is_stdin() {
+                    write_facts(&OutputFile::new(&*arguments.facts), facts)?;
+                }
             }
         }
     }
@@ -127,7 +140,7 @@ fn record(folder: &Path, row: &Row, facts: &[Fact], search: &Search) -> Result<(
 
     let path = folder.join(format!("{name}.json"));
     std::fs::create_dir_all(folder).map_err(|why| file_error(folder, why))?;
-    write(&path, &run.recording().to_json())?;
+    OutputFile::new(&path).write_text(&run.recording().to_json())?;
     complain(&format!("{}: {} in {}", path.display(), row.property, count(row.gestures.into(), "gesture")));
     Ok(())
 }

@@ -8,7 +8,6 @@ use crate::exit::{CliError, CliResult};
 use crate::formatting::quoted;
 use crate::interrupt;
 use crate::progress::ProgressLine;
-use crate::terminal::report;
 use build::BuiltSolution;
 use clap::Args;
 use std::path::{Path, PathBuf};
@@ -105,7 +104,7 @@ fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabSuite, last: LabPa
             if !arguments.json {
                 let head = format!("{} ({})", result.name, part.task());
                 let text = result.told(&head, "", &results, arguments.keep_going);
-                report(&(text + &explain_obstacle(&result, part, &mut told)))?;
+                arguments.print(&(text + &explain_obstacle(&result, part, &mut told)))?;
             }
         }
         results.push(result);
