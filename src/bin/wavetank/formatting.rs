@@ -1,5 +1,6 @@
 //! Formats counts, durations, tables, JSON and shell words for reports.
 
+use comfy_table::{CellAlignment, Row, Table, presets};
 use serde::Serialize;
 use std::time::Duration;
 
@@ -22,14 +23,32 @@ pub fn json_line(result: &impl Serialize) -> String {
     serde_json::to_string(result).map_or_else(|why| why.to_string(), |line| line + "\n")
 }
 
-/// A word as it is typed in a shell.
+/// Quotes a word for the user's shell.
 pub fn quoted(word: &str) -> String {
-    let is_plain = |letter: char| {
-        letter.is_alphanumeric() || "-_./=:,+@".contains(letter) || cfg!(windows) && letter == '\\'
-    };
-    match () {
-        () if !word.is_empty() && word.chars().all(is_plain) => word.into(),
-        () if cfg!(windows) => format!("\"{word}\""),
-        () => format!("'{}'", word.replace('\'', r"'\''")),
+    if !cfg!(windows) {
+        // Only a NUL can't be quoted, and no argument contains one.
+        return shlex::try_quote(word).unwrap_or_default().into_owned();
     }
+
+    // shlex knows only POSIX shells, and cmd.exe has no single quotes.
+    let is_plain = word.chars().all(|letter| letter.is_alphanumeric() || "-_./=:,+@\\".contains(letter));
+    if is_plain && !word.is_empty() { word.into() } else { format!("\"{word}\"") }
+}
+
+/// Formats rows as columns without borders. `right_aligned` lists columns, counted from 0.
+pub fn format_table(
+    rows: impl IntoIterator<Item: Into<Row>>,
+    right_aligned: impl IntoIterator<Item = usize>,
+) -> String {
+    let mut table = Table::new();
+    table.load_style(presets::NOTHING).add_rows(rows);
+    for column in table.column_iter_mut() {
+        column.set_padding((0, 2));
+    }
+    for index in right_aligned {
+        if let Some(column) = table.column_mut(index) {
+            column.set_cell_alignment(CellAlignment::Right);
+        }
+    }
+    table.trim_fmt() + "\n"
 }

@@ -54,7 +54,15 @@ impl ShardWriter {
     pub fn new(path: PathBuf, shard: Shard, until: Option<Instant>) -> ShardWriter {
         let now = Instant::now();
         let begun = (shard.sums.runs, now);
-        ShardWriter { path, shard, kept: now, trouble: None, begun, until, progress: ProgressLine::new() }
+        ShardWriter {
+            path,
+            shard,
+            kept: now,
+            trouble: None,
+            begun,
+            until,
+            progress: ProgressLine::with_bar(),
+        }
     }
 
     /// Saves the shard and returns `true`. If another worker has saved more progress on the same shard,
@@ -81,7 +89,7 @@ impl ShardWriter {
     pub fn take(&mut self, sums: Sums, every: Duration) -> bool {
         self.shard.sums.add(sums);
         let ShardWriter { shard, begun: (before, since), until, progress, .. } = self;
-        progress.show(|| {
+        progress.show_fraction(|| {
             let done = shard.sums.runs;
             let all = shard.end.map_or(u64::MAX, |end| end.0) - shard.from.0;
             // `done` can be below `before` after another worker's shard was adopted.
@@ -98,15 +106,14 @@ impl ShardWriter {
     }
 }
 
-/// How far it is, how fast it goes, and how long it will take: with the runs of this process, all that were done, and
-/// all there are to do.
+/// Returns the finished fraction and a line with the speed and the time left. `own` counts the runs of this process,
+/// `done` also those of earlier ones, and `all` is the total.
 pub fn how_far(
     (own, done, all): (u64, u64, u64),
     worked: Duration,
     hits: u64,
     until: Option<Instant>,
-) -> String {
-    const CELLS: u32 = 24;
+) -> (f64, String) {
     let rate = own as f64 / worked.as_secs_f64().max(0.001);
     let by_runs = Duration::from_secs_f64(((all - done) as f64 / rate.max(0.001)).min(1e9));
     let by_time = until.map(|until| until.saturating_duration_since(Instant::now()));
@@ -116,13 +123,9 @@ pub fn how_far(
         }
         _ => (done as f64 / all.max(1) as f64, by_runs),
     };
-    let full = (part * f64::from(CELLS)) as u32;
-    let bar: String = (0..CELLS).map(|cell| if cell < full { '█' } else { '░' }).collect();
-    format!(
-        "{bar} {}, {rate:.0} a second, {} left, {hits} with a violation",
-        count(done, "run"),
-        lasting(left)
-    )
+
+    let runs = count(done, "run");
+    (part, format!("{runs}, {rate:.0} a second, {} left, {hits} with a violation", lasting(left)))
 }
 
 /// Summarises a shard's progress and findings as text.

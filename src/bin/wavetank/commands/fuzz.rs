@@ -227,9 +227,10 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
 /// Returns a callback that shows progress, and stops the fuzzer at the deadline.
 fn watch(config: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
     let of = config.seeds.end - config.seeds.start;
-    let (mut progress, begun) = (ProgressLine::new(), Instant::now());
+    let (mut progress, begun) = (ProgressLine::with_bar(), Instant::now());
     move |report| {
-        progress.show(|| how_far((report.runs, report.runs, of), begun.elapsed(), report.hits, until));
+        progress
+            .show_fraction(|| how_far((report.runs, report.runs, of), begun.elapsed(), report.hits, until));
         until.is_none_or(|until| Instant::now() < until)
     }
 }

@@ -4,6 +4,7 @@ use crate::arguments::search_limits::{Limits, end, look};
 use crate::builtin_lessons::{lesson_text, lessons};
 use crate::commands::search::tell;
 use crate::exit::{CliOutcome, CliResult, file_error};
+use crate::formatting::format_table;
 use crate::input_file::InputFile;
 use crate::terminal::report;
 use clap::{Args, Subcommand};
@@ -56,8 +57,8 @@ pub fn lesson(arguments: &LessonArgs) -> CliResult {
         What::Check { files, states } => check(files, *states),
         What::Par { file, limits } => par(file, limits),
         What::List => {
-            let lines = lessons().into_iter().map(|(name, title)| format!("{name:18} {title}\n"));
-            report(&lines.collect::<String>()).map(|()| CliOutcome::Success)
+            let rows = lessons().into_iter().map(|(name, title)| [name, title]);
+            report(&format_table(rows, [])).map(|()| CliOutcome::Success)
         }
         What::Export { file, no_solutions } => export(file, *no_solutions),
     }

@@ -2,7 +2,7 @@
 
 use crate::arguments::values::threads;
 use crate::exit::{CliError, CliOutcome, CliResult};
-use crate::formatting::json_line;
+use crate::formatting::{format_table, json_line};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
@@ -117,24 +117,19 @@ fn tabulate(results: &Results, distributions: &[Distribution]) -> String {
         let (seed, unfinished) = (experiment.seed(worst.trial).to_string(), it.unfinished().to_string());
         Some([curve.name(), mean, median, p99, metric.describe(worst.value).into(), seed, unfinished])
     };
-    let rows: Vec<[String; 7]> =
-        [head].into_iter().chain(results.curves().iter().zip(distributions).filter_map(row)).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let line = |row: &[String; 7]| {
-        let numbers: String = (1..row.len()).map(|at| format!("  {:>1$}", row[at], width(at))).collect();
-        format!("{:<1$}{numbers}\n", row[0], width(0))
-    };
+    let number_columns = 1..head.len();
+    let rows = [head].into_iter().chain(results.curves().iter().zip(distributions).filter_map(row));
 
     let (done, all) = results.progress();
-    let ending = match results.finding().filter(|_| done == all) {
-        Some(finding) => finding.into(),
-        None => format!("Stopped by Ctrl-C after {done} of {all} runs."),
+    let ending = match results.finding() {
+        Some(finding) if done == all => finding.into(),
+        _ => format!("Stopped by Ctrl-C after {done} of {all} runs."),
     };
     format!(
         "{}\n{}\n\n{}\n{ending}\n",
         results.title(),
         results.conditions(),
-        rows.iter().map(line).collect::<String>()
+        format_table(rows, number_columns)
     )
 }
 

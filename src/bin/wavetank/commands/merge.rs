@@ -6,7 +6,7 @@ use crate::arguments::values::{output_folder, threads};
 use crate::campaign::shard::{Find, Recipe, Shard, Sums, What, shard_of};
 use crate::campaign::watchdog::AbortReason;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, write_error};
-use crate::formatting::{count, json_line, lasting};
+use crate::formatting::{count, format_table, json_line, lasting};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
@@ -365,17 +365,8 @@ impl Merged {
             return text;
         }
         let heads = ["runs", "violated", "rule", "events", "smallest run"].map(String::from);
-        let rows: Vec<[String; 5]> = [heads].into_iter().chain(self.finds.iter().map(Shown::row)).collect();
-        let widths: Vec<usize> = (0..4)
-            .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
-            .collect();
-        for [runs, violated, rule, kinds, run] in &rows {
-            let _ = writeln!(
-                text,
-                "{runs:>0$}  {violated:1$}  {rule:2$}  {kinds:3$}  {run}",
-                widths[0], widths[1], widths[2], widths[3]
-            );
-        }
+        let rows = [heads].into_iter().chain(self.finds.iter().map(Shown::row));
+        text.push_str(&format_table(rows, [0]));
         text.extend(
             self.finds.iter().filter_map(|find| Some(format!("\n{}", find.failure.as_ref()?.told()))),
         );
