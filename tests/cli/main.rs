@@ -20,6 +20,8 @@ mod measure;
 mod open;
 mod power;
 mod states;
+#[cfg(target_os = "linux")]
+mod terminal;
 mod udp;
 
 use std::fs;
@@ -303,13 +305,13 @@ fn judgements_are_told_to_programs_with_the_orders() {
 fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
     let out = ends(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s"], 0);
     // Each run has 10 s of faults, and 20 s to recover.
-    assert!(out.starts_with("Seeds 0..6 (") && out.contains(": 6 runs, 3 simulated minutes.\n"), "{out}");
+    assert!(out.contains("\nSeeds 0..6 (") && out.contains(": 6 runs, 3 simulated minutes.\n"), "{out}");
     for counted in ["crashes", "partitions", "messages lost", "terms with a leader", "entries committed"] {
         let line =
             out.lines().find(|line| line.ends_with(counted)).unwrap_or_else(|| panic!("{counted}: {out}"));
         assert!(line.trim().split(' ').next().unwrap().parse::<u64>().unwrap() > 0, "{line}");
     }
-    assert!(out.ends_with("All properties held.\n"), "{out}");
+    assert!(out.starts_with("All properties held.\n"), "{out}");
 }
 
 #[test]

@@ -54,7 +54,7 @@ fn a_seed_stands_beside_the_version_in_which_it_names_its_storm() {
     let version = env!("CARGO_PKG_VERSION");
     let hunt = ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
     let out = ends(&hunt, 1);
-    assert!(out.starts_with(&format!("Seeds 3..20 (wavetank {version}, semantics {SEMANTICS}): ")), "{out}");
+    assert!(out.contains(&format!("\nSeeds 3..20 (wavetank {version}, semantics {SEMANTICS}): ")), "{out}");
     assert!(out.lines().any(|line| line.starts_with("Seed ") && line.contains(version)), "{out}");
     assert!(out.contains("--out FILE keeps the run itself"), "{out}");
     let line = ends(&[&hunt[..], &["--json"]].concat(), 1);

@@ -93,6 +93,11 @@ fn asked_topic() -> Option<&'static str> {
 
 fn main() -> ExitCode {
     interrupt::listen();
+    // By itself, anstream colours a dumb terminal if CI or CLICOLOR is set.
+    if terminal::is_dumb() {
+        anstream::ColorChoice::Never.write_global();
+    }
+
     if let Some(topic) = asked_topic() {
         return ExitCode::from(if report(topic).is_ok() { 0 } else { 2 });
     }

@@ -2,7 +2,7 @@
 
 use crate::exit::{CliError, write_error};
 use crate::interrupt;
-use crate::terminal::{for_terminal, report};
+use crate::terminal::{StyledText, report};
 use clap::builder::{PathBufValueParser, TypedValueParser, ValueParser, ValueParserFactory};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -71,13 +71,13 @@ impl OutputFile {
 
 /// Prints a command's report: on standard output, or on standard error if one of `outputs` is `-`.
 pub fn print_beside<'a>(
-    text: &str,
+    text: &StyledText,
     outputs: impl IntoIterator<Item = &'a OutputFile>,
 ) -> Result<(), CliError> {
     if !outputs.into_iter().any(OutputFile::is_stdout) {
-        return report(text);
+        return text.print();
     }
-    let _ = io::stderr().write_all(for_terminal(text).as_bytes());
+    text.eprint();
     Ok(())
 }
 

@@ -1,35 +1,98 @@
-//! Prints reports and errors.
+//! Prints reports and errors, with control characters escaped and verdicts in colour.
 
-use crate::exit::{CliError, write_error};
+use crate::exit::{CliError, CliOutcome, write_error};
+use crate::progress;
+use clap::builder::styling::{AnsiColor, Style};
+use std::fmt;
 use std::io::{self, Write};
 use std::path::Path;
 use wavetank::import::printable;
 
+/// A report in which verdicts are marked for colouring. Styles are kept apart from the text, so that a quoted file can't
+/// forge them.
+#[derive(Default)]
+pub struct StyledText(Vec<(Style, String)>);
+
+impl StyledText {
+    pub fn plain(text: impl Into<String>) -> StyledText {
+        StyledText(vec![(Style::new(), text.into())])
+    }
+
+    /// Returns a text whose first line is a verdict: green for success, red for a negative result, and otherwise yellow.
+    pub fn verdict(outcome: CliOutcome, text: &str) -> StyledText {
+        let colour = match outcome {
+            CliOutcome::Success => AnsiColor::Green,
+            CliOutcome::Negative => AnsiColor::Red,
+            CliOutcome::LimitReached | CliOutcome::Interrupted => AnsiColor::Yellow,
+        };
+        let (first, rest) = text.split_at(text.find('\n').unwrap_or(text.len()));
+        StyledText(vec![(colour.on_default().bold(), first.into()), (Style::new(), rest.into())])
+    }
+
+    pub fn append(&mut self, other: StyledText) {
+        self.0.extend(other.0);
+    }
+
+    pub fn push_str(&mut self, text: &str) {
+        self.append(StyledText::plain(text));
+    }
+
+    pub fn push_verdict(&mut self, outcome: CliOutcome, text: &str) {
+        self.append(StyledText::verdict(outcome, text));
+    }
+
+    /// Prints on standard output. A closed pipe is no error, so that the command keeps its exit code.
+    pub fn print(&self) -> Result<(), CliError> {
+        match self.write_to(anstream::stdout()) {
+            Err(why) if why.kind() != io::ErrorKind::BrokenPipe => {
+                Err(write_error(Path::new("standard output"), &why))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Prints on standard error, where a failed write can't be reported.
+    pub fn eprint(&self) {
+        let _ = self.write_to(anstream::stderr());
+    }
+
+    fn write_to(&self, mut stream: impl Write) -> io::Result<()> {
+        progress::suspend(|| {
+            for (style, text) in &self.0 {
+                write!(stream, "{style}{}{style:#}", for_terminal(text))?;
+            }
+            stream.flush()
+        })
+    }
+}
+
+impl fmt::Write for StyledText {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        self.push_str(text);
+        Ok(())
+    }
+}
+
+/// Whether the terminal understands no escape sequences.
+pub fn is_dumb() -> bool {
+    std::env::var_os("TERM").is_some_and(|term| term == "dumb")
+}
+
+/// Prints plain text on standard output.
+pub fn report(text: &str) -> Result<(), CliError> {
+    StyledText::plain(text).print()
+}
+
+/// Prints an error or a warning on standard error.
+pub fn complain(message: &str) {
+    StyledText::plain(format!("wavetank: {message}\n")).eprint();
+}
+
 /// Escapes control characters other than line breaks and tabs, since the text may quote a file. JSON keeps
 /// its value.
-pub fn for_terminal(text: &str) -> String {
+fn for_terminal(text: &str) -> String {
     let pieces = text
         .split_inclusive(['\n', '\t'])
         .map(|piece| piece.split_at(piece.trim_end_matches(['\n', '\t']).len()));
     pieces.map(|(words, end)| printable(words) + end).collect()
-}
-
-/// Prints a text that ends with its last line.
-pub fn say(text: &str) -> Result<(), CliError> {
-    let mut out = io::stdout().lock();
-    let written = out.write_all(for_terminal(text).as_bytes()).and_then(|()| out.flush());
-    written.map_err(|why| write_error(Path::new("standard output"), &why))
-}
-
-/// Prints what a command has come to. The result stands, whether or not anybody reads it.
-pub fn report(text: &str) -> Result<(), CliError> {
-    match say(text) {
-        Err(CliError::PipeClosed) => Ok(()),
-        done => done,
-    }
-}
-
-/// Prints an error or a warning on standard error, ignoring a failed write.
-pub fn complain(sentence: &str) {
-    let _ = writeln!(io::stderr(), "wavetank: {}", for_terminal(sentence));
 }

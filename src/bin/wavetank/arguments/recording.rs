@@ -4,7 +4,7 @@ use super::values::time;
 use crate::exit::{CliError, file_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
-use crate::terminal::complain;
+use crate::terminal::{StyledText, complain};
 use clap::Args;
 use std::path::Path;
 use wavetank::explain;
@@ -160,7 +160,7 @@ impl Saving {
     /// Prints the report, and writes the recording to `out` if there are both.
     pub fn deliver(
         self,
-        words: &str,
+        words: &StyledText,
         recording: Option<&Recording>,
         out: Option<&OutputFile>,
     ) -> Result<(), CliError> {

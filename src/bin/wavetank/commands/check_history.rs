@@ -8,6 +8,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::terminal::StyledText;
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
@@ -64,23 +65,24 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     });
     drop(progress);
 
+    let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
+    let outcome = match judgement.verdict {
+        Verdict::Yes => CliOutcome::Success,
+        Verdict::No(_) => CliOutcome::Negative,
+        Verdict::Undecided if stopped => CliOutcome::Interrupted,
+        Verdict::Undecided => CliOutcome::LimitReached,
+    };
     let words = if arguments.json {
-        json(&account, &judgement, arguments)
+        StyledText::plain(json(&account, &judgement, arguments))
     } else {
-        told(&account, &judgement, arguments)
+        StyledText::verdict(outcome, &told(&account, &judgement, arguments))
     };
     print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
         path.write_text(&svg(&picture(&account, &judgement)))?;
     }
 
-    let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
-    Ok(match judgement.verdict {
-        Verdict::Yes => CliOutcome::Success,
-        Verdict::No(_) => CliOutcome::Negative,
-        Verdict::Undecided if stopped => CliOutcome::Interrupted,
-        Verdict::Undecided => CliOutcome::LimitReached,
-    })
+    Ok(outcome)
 }
 
 /// Formats the verdict and the remarks as text.

@@ -16,6 +16,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::terminal::StyledText;
 use campaign::{canary, work};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -207,8 +208,11 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
         result.cancelled = false;
     }
 
-    let words =
-        if arguments.json { json(&config, arguments, &result) } else { told(&config, arguments, &result) };
+    let words = if arguments.json {
+        StyledText::plain(json(&config, arguments, &result))
+    } else {
+        told(&config, arguments, &result)
+    };
     print_beside(&words, outputs)?;
     for (run, path) in [(&result.first, &arguments.out), (&result.held, &arguments.keep)] {
         if let (Some(run), Some(path)) = (run, path) {
@@ -263,10 +267,13 @@ fn again(arguments: &FuzzArgs, seed: u64) -> String {
 }
 
 /// Formats the result as text: the verdict, and then statistics.
-fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
+fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> StyledText {
+    let mut text = format_verdict(arguments, result);
+
     let seeds = &config.seeds;
-    let mut text = format!(
-        "Seeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.\n",
+    let _ = writeln!(
+        text,
+        "\nSeeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.",
         seeds.start,
         seeds.end,
         count(result.runs, "run"),
@@ -290,17 +297,25 @@ fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
     } else if arguments.keep.is_some() {
         text.push_str("There was no run without a violation, so none is kept.\n");
     }
+    text
+}
+
+/// Describes the first violation and how to repeat it, or says that there was none.
+fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
     let Some(hit) = &result.first else {
-        text.push_str(if result.runs > 0 { "All properties held.\n" } else { "" });
-        return text;
+        if result.runs == 0 {
+            return StyledText::verdict(CliOutcome::LimitReached, "No run was finished.\n");
+        }
+        return StyledText::verdict(CliOutcome::Success, "All properties held.\n");
     };
+
+    let mut text = StyledText::plain(format!("Seed {} (wavetank {VERSION}): ", hit.seed));
+    for (violation, events) in witness(&hit.recording) {
+        text.push_verdict(CliOutcome::Negative, &broken(&violation, &events));
+    }
     if arguments.all {
         let first = result.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
         let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", result.hits, all(first));
-    }
-    let _ = writeln!(text, "Seed {} (wavetank {VERSION}):", hit.seed);
-    for (violation, events) in witness(&hit.recording) {
-        text.push_str(&broken(&violation, &events));
     }
     let _ = writeln!(text, "To repeat it: {}", again(arguments, hit.seed));
     text.push_str("Another version may make another run of this seed. --out FILE keeps the run itself.\n");

@@ -5,7 +5,7 @@ use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
-use crate::terminal::complain;
+use crate::terminal::{StyledText, complain};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::Read;
@@ -85,7 +85,7 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
         check_outputs([path], arguments.files.iter().chain([lesson]))?;
         path.write_bytes(&workbook(&class.table()))?;
     }
-    print_beside(&text, &arguments.xlsx)?;
+    print_beside(&StyledText::plain(text), &arguments.xlsx)?;
     Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
 }
 

@@ -6,7 +6,7 @@ use crate::commands::search::tell;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::format_table;
 use crate::input_file::InputFile;
-use crate::terminal::report;
+use crate::terminal::{StyledText, report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
@@ -109,26 +109,26 @@ fn shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
 }
 
 fn check(files: &[InputFile], states: bool) -> CliResult {
-    let (mut output, mut good) = (String::new(), true);
+    let mut output = StyledText::default();
+    let mut good = true;
     for path in files {
         let text = lesson_text(path)?;
         let flaws = flaws(&text);
         good &= flaws.is_empty();
 
         let name = path.display();
-        // Writing to a string never fails.
         for Flaw { line, what } in &flaws {
-            let _ = writeln!(output, "{name}:{line}: {what}");
+            output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
         }
-        if let Some(lesson) = parse(&text).ok().filter(|_| states) {
+        if states && let Ok(lesson) = parse(&text) {
             output.push_str(&told(&lesson));
         }
         if flaws.is_empty() {
-            let _ = writeln!(output, "{name}: good");
+            output.push_verdict(CliOutcome::Success, &format!("{name}: good\n"));
         }
     }
 
-    report(&output)?;
+    output.print()?;
     Ok(if good { CliOutcome::Success } else { CliOutcome::Negative })
 }
 

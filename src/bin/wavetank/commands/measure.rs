@@ -7,6 +7,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::terminal::StyledText;
 use clap::Args;
 use serde::Serialize;
 use serde_json::Number;
@@ -87,7 +88,7 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
         true => json_line(&summarise(&results, &distributions)),
         false => tabulate(&results, &distributions),
     };
-    print_beside(&words, arguments.outputs())?;
+    print_beside(&StyledText::plain(words), arguments.outputs())?;
 
     arguments.csv.iter().try_for_each(|path| path.write_text(&results.to_csv()))?;
     arguments.svg.iter().try_for_each(|path| path.write_text(&results.to_svg()))?;

@@ -10,7 +10,7 @@ use crate::formatting::{count, format_table, json_line, lasting};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::progress::ProgressLine;
-use crate::terminal::report;
+use crate::terminal::{StyledText, report};
 use clap::Args;
 use serde::Serialize;
 use std::cmp::Reverse;
@@ -128,7 +128,11 @@ pub fn merge(arguments: &MergeArgs) -> CliResult {
         finds,
     };
 
-    report(&if arguments.json { json_line(&merged) } else { merged.told() })?;
+    if arguments.json {
+        report(&json_line(&merged))?;
+    } else {
+        merged.told().print()?;
+    }
     Ok(match () {
         () if interrupt::asked() => CliOutcome::Interrupted,
         () if !merged.finds.is_empty() => CliOutcome::Negative,
@@ -330,7 +334,7 @@ fn words(like: &Fingerprint) -> [String; 3] {
 
 impl Merged {
     /// Formats the merged campaign as text.
-    fn told(&self) -> String {
+    fn told(&self) -> StyledText {
         let Merged { recipe, shards, repeated, runs, simulated_us, .. } = self;
         let mut text = format!(
             "{} (wavetank {}, semantics {}): {}, {} in {} of work.\n",
@@ -360,16 +364,17 @@ impl Merged {
             let _ = writeln!(text, "{times:>12} {what}");
         }
 
+        let mut text = StyledText::plain(text);
         if self.finds.is_empty() {
-            text.push_str("Nothing was found.\n");
+            text.push_verdict(CliOutcome::Success, "Nothing was found.\n");
             return text;
         }
         let heads = ["runs", "violated", "rule", "events", "smallest run"].map(String::from);
         let rows = [heads].into_iter().chain(self.finds.iter().map(Shown::row));
-        text.push_str(&format_table(rows, [0]));
-        text.extend(
-            self.finds.iter().filter_map(|find| Some(format!("\n{}", find.failure.as_ref()?.told()))),
-        );
+        text.push_verdict(CliOutcome::Negative, &format_table(rows, [0]));
+        for failure in self.finds.iter().flat_map(|find| &find.failure) {
+            text.push_str(&format!("\n{}", failure.told()));
+        }
         text
     }
 }

@@ -6,7 +6,7 @@ use crate::formatting::{count, json_line};
 use crate::input_file::{InputFile, files_in};
 use crate::interrupt;
 use crate::progress::ProgressLine;
-use crate::terminal::{complain, report};
+use crate::terminal::{StyledText, complain, report};
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -49,7 +49,12 @@ pub fn open(arguments: &OpenArgs) -> CliResult {
 
     let opened = accounts.into_iter().map(|account| Opened::of(account, arguments.goal.as_ref()));
     let opened = opened.collect::<Result<Vec<_>, _>>()?;
-    report(&if arguments.json { json(&opened) } else { told(&opened, arguments.all) })?;
+    if arguments.json {
+        report(&json(&opened))?;
+    } else {
+        told(&opened, arguments.all).print()?;
+    }
+
     if !all_read {
         return Err(CliError::Message("not all files could be read, so the verdicts are incomplete.".into()));
     }
@@ -150,13 +155,19 @@ fn json(opened: &[Opened]) -> String {
     json_line(&output)
 }
 
-fn told(opened: &[Opened], whole: bool) -> String {
-    let accounts: Vec<String> = opened.iter().map(|opened| opened.told(whole)).collect();
-    accounts.join("\n")
+fn told(opened: &[Opened], whole: bool) -> StyledText {
+    let mut text = StyledText::default();
+    for (at, cluster) in opened.iter().enumerate() {
+        if at > 0 {
+            text.push_str("\n");
+        }
+        text.append(cluster.told(whole));
+    }
+    text
 }
 
 impl Opened {
-    fn told(&self, whole: bool) -> String {
+    fn told(&self, whole: bool) -> StyledText {
         let Account { system, files, servers, .. } = &self.account;
         let mut text = format!("{}: {}.\n", title(&self.account), count(servers.len() as u64, "server"));
         for file in files {
@@ -176,9 +187,17 @@ impl Opened {
         text += &self.told_story(whole);
 
         text += "\nRaft's properties\n";
+        let mut text = StyledText::plain(text);
         let (unknown, known): (Vec<_>, Vec<_>) =
             self.judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
-        known.into_iter().for_each(|judgement| text += &self.told_judgement(judgement));
+        for judgement in known {
+            let outcome = if judgement.verdict == Verdict::Violated {
+                CliOutcome::Negative
+            } else {
+                CliOutcome::Success
+            };
+            text.push_verdict(outcome, &self.told_judgement(judgement));
+        }
         // Properties that are undecided for the same reason share one line.
         for same in unknown.chunk_by(|one, next| one.sentence == next.sentence) {
             let names = all(same.iter().map(|judgement| judgement.question.name()));

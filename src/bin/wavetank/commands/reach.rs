@@ -8,7 +8,7 @@ use crate::formatting::{count, json_line};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
-use crate::terminal::complain;
+use crate::terminal::{StyledText, complain};
 use crate::unreachable_state::unreachable;
 use clap::Args;
 use serde::Serialize;
@@ -179,7 +179,12 @@ fn answer(
         words,
         recording,
     };
-    let words = if arguments.json { json_line(&line) } else { words.to_owned() };
+    let outcome = if found { CliOutcome::Success } else { ended.map_or(CliOutcome::Negative, end) };
+    let words = if arguments.json {
+        StyledText::plain(json_line(&line))
+    } else {
+        StyledText::verdict(outcome, words)
+    };
     arguments.saving.deliver(&words, recording, arguments.out.as_ref())
 }
 

@@ -7,6 +7,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
+use crate::terminal::StyledText;
 use crate::unreachable_state::against_start;
 use clap::Args;
 use serde::Serialize;
@@ -59,8 +60,11 @@ pub fn run(arguments: &RunArgs) -> CliResult {
         sink.finish()?;
     }
 
-    let words =
-        if arguments.json { json(&told) } else { summary(&recording, &told, &seen, arguments.digest) };
+    let words = if arguments.json {
+        StyledText::plain(json(&told))
+    } else {
+        summary(&recording, &told, &seen, arguments.digest)
+    };
     print_beside(&words, &arguments.trace)?;
     Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
@@ -160,9 +164,9 @@ fn json(Told { world, checker, digest, .. }: &Told) -> String {
 }
 
 /// Formats the result of a replay as text.
-fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: bool) -> String {
+fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: bool) -> StyledText {
     let Told { world, checker, .. } = told;
-    let mut text = String::new();
+    let mut text = StyledText::default();
     let servers = world.setup().servers;
     let seed = world.setup().seed;
     let _ = writeln!(
@@ -198,7 +202,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
     }
 
     if checker.violations().is_empty() {
-        text.push_str(match world.is_black_box() {
+        text.push_verdict(CliOutcome::Success, match world.is_black_box() {
             true => {
                 "Election Safety and State Machine Safety held. Too little is known to check the others.\n"
             }
@@ -206,7 +210,10 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
         });
     }
     for (number, violation) in checker.violations().iter().enumerate() {
-        text.push_str(&broken(violation, seen.get(number).map_or(&[], Vec::as_slice)));
+        text.push_verdict(
+            CliOutcome::Negative,
+            &broken(violation, seen.get(number).map_or(&[], Vec::as_slice)),
+        );
     }
     text
 }

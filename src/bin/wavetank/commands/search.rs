@@ -8,6 +8,7 @@ use crate::formatting::{count, json_line};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
+use crate::terminal::StyledText;
 use crate::unreachable_state::warn;
 use clap::Args;
 use serde::Serialize;
@@ -73,7 +74,11 @@ pub fn search_for(arguments: &SearchArgs) -> CliResult {
         violations: run.as_ref().map_or_else(Vec::new, |run| violations(run.violations())),
         recording: recording.as_ref(),
     };
-    let words = if arguments.json { json_line(&line) } else { words };
+    let words = if arguments.json {
+        StyledText::plain(json_line(&line))
+    } else {
+        StyledText::verdict(end(found.ended), &words)
+    };
     let out = if run.is_some() { arguments.out.as_ref() } else { None };
     arguments.saving.deliver(&words, recording.as_ref(), out)?;
     Ok(end(found.ended))

@@ -9,7 +9,7 @@ use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::{complain, report};
+use crate::terminal::{StyledText, complain, report};
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::Property;
@@ -97,7 +97,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     };
     if arguments.json {
         arguments.saving.deliver(
-            &json(&large, Some(&small), shrunk.replays, end),
+            &StyledText::plain(json(&large, Some(&small), shrunk.replays, end)),
             Some(&small),
             arguments.out.as_ref(),
         )?;
@@ -121,9 +121,9 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
         return arguments.saving.save(&small, &OutputFile::new("-")).map(|()| end);
     };
 
-    let mut text = format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small));
+    let mut text = StyledText::plain(format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small)));
     for (violation, events) in witness(&small) {
-        text.push_str(&broken(&violation, &events));
+        text.push_verdict(CliOutcome::Negative, &broken(&violation, &events));
     }
     arguments.saving.deliver(&text, Some(&small), Some(out))?;
     Ok(end)

@@ -13,7 +13,7 @@ use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::{complain, report};
+use crate::terminal::{StyledText, complain, report};
 use clap::Args;
 use serde::Serialize;
 use std::ffi::OsString;
@@ -161,10 +161,8 @@ fn stages(arguments: &TestArgs, suite: &Suite) -> CliResult {
         if is_first_failure || arguments.keep_going {
             result.run(arguments, suite, stage, is_first_failure)?;
             if !arguments.json {
-                let (head, task) = (
-                    format!("Stage {}, {stage:?}", stage as u8),
-                    format!(" This stage adds {}.", stage.task()),
-                );
+                let head = format!("Stage {}, {stage:?}", stage as u8);
+                let task = format!(" This stage adds {}.", stage.task());
                 arguments.print(&result.told(&head, &task, &stages, arguments.keep_going))?;
             }
         }
@@ -184,9 +182,9 @@ fn finish(arguments: &TestArgs, stages: Vec<StageResult>, ending: &str) -> CliRe
     let passed = stages.iter().all(|stage| stage.status == Status::Passed);
     let results = Results { format: "wavetank-test", version: 1, seed: arguments.seed, passed, stages };
     if arguments.json {
-        arguments.print(&json_line(&results))?;
+        arguments.print(&StyledText::plain(json_line(&results)))?;
     } else if passed {
-        arguments.print(ending)?;
+        arguments.print(&StyledText::plain(ending))?;
     }
     if let Some(path) = &arguments.junit {
         path.write_text(&junit::report(&results))?;
@@ -240,7 +238,7 @@ impl StageResult {
         }
     }
 
-    fn told(&self, head: &str, task: &str, earlier: &[StageResult], tells_all: bool) -> String {
+    fn told(&self, head: &str, task: &str, earlier: &[StageResult], tells_all: bool) -> StyledText {
         let Outcome { drills, scenes, storms, steps, notes, failure, .. } = &self.outcome;
         let mut text = match failure {
             None => {
@@ -254,8 +252,10 @@ impl StageResult {
             }
         };
 
-        for other in self.outcome.others.iter().filter(|_| tells_all) {
-            text += &format!("Also: {} ({}; {})\n", other.sentence, other.source, other.check);
+        if tells_all {
+            for other in &self.outcome.others {
+                text += &format!("Also: {} ({}; {})\n", other.sentence, other.source, other.check);
+            }
         }
         let is_new =
             |check: &str| earlier.iter().flat_map(|it| &it.outcome.notes).all(|note| note.check != check);
@@ -271,7 +271,7 @@ impl StageResult {
         text.extend(
             self.file.iter().map(|file| format!("Watch:  drop {file} onto Wavetank's page{legend}\n")),
         );
-        text
+        StyledText::verdict(if failure.is_some() { CliOutcome::Negative } else { CliOutcome::Success }, &text)
     }
 }
 
@@ -280,7 +280,7 @@ impl TestArgs {
         self.junit.iter().chain([&self.out])
     }
 
-    fn print(&self, text: &str) -> Result<(), CliError> {
+    fn print(&self, text: &StyledText) -> Result<(), CliError> {
         print_beside(text, self.outputs())
     }
 

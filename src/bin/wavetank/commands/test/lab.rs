@@ -103,8 +103,9 @@ fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabSuite, last: LabPa
             result.lab = Some(JudgedStorms { judged_storms: judged, obstacle });
             if !arguments.json {
                 let head = format!("{} ({})", result.name, part.task());
-                let text = result.told(&head, "", &results, arguments.keep_going);
-                arguments.print(&(text + &explain_obstacle(&result, part, &mut told)))?;
+                let mut text = result.told(&head, "", &results, arguments.keep_going);
+                text.push_str(&explain_obstacle(&result, part, &mut told));
+                arguments.print(&text)?;
             }
         }
         results.push(result);
