@@ -76,3 +76,19 @@ fn the_manual_has_the_measured_figures() {
         assert!((json["settings"][0][statistic].as_f64().unwrap() - written).abs() < 1.0, "{row}: {json}");
     }
 }
+
+#[test]
+fn times_take_units_and_bare_numbers_are_milliseconds() {
+    for (flag, with_unit, bare) in [
+        ("--set", "limit=10s", "limit=10000"),
+        ("--set", "disk=500us", "disk=0.5"),
+        ("--vary", "election=1-2s,500ms-1s,150-300", "election=1000-2000,500-1000,150-300"),
+    ] {
+        let [one, other] = [with_unit, bare]
+            .map(|setting| ends(&["measure", "commit", "--trials", "2", "--json", flag, setting], 0));
+        assert_eq!(one, other);
+    }
+    for setting in ["servers=0.003s", "limit=10days"] {
+        assert_eq!(wavetank(&["measure", "commit", "--set", setting]).code, 2, "{setting}");
+    }
+}

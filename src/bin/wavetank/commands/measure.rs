@@ -1,4 +1,6 @@
-//! `wavetank measure`: an experiment on all cores.
+//! `wavetank measure`: runs an experiment, and prints statistics for each of its settings.
+
+mod time_units;
 
 use crate::arguments::values::threads;
 use crate::exit::{CliError, CliOutcome, CliResult};
@@ -50,7 +52,7 @@ pub struct MeasureArgs {
 fn list_presets() -> String {
     let presets: Vec<&str> = preset_names().collect();
     format!(
-        "Presets: {}\n\nTimes are in milliseconds. `wavetank help experiments` lists the parameters.",
+        "Presets: {}\n\nTimes take a unit, as in limit=10s; bare numbers are milliseconds. `wavetank help experiments` lists the parameters.",
         presets.join(", ")
     )
 }
@@ -59,8 +61,12 @@ impl MeasureArgs {
     fn read_experiment(&self) -> Result<Experiment, CliError> {
         let flags = [("vary", &self.vary), ("trials", &self.trials), ("seed", &self.seed)];
         let flags = flags.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
-        let lines: Vec<String> =
-            [self.experiment.clone()].into_iter().chain(self.set.clone()).chain(flags).collect();
+        let lines: Vec<String> = [self.experiment.clone()]
+            .into_iter()
+            .chain(self.set.clone())
+            .chain(flags)
+            .map(|line| time_units::convert_setting(&line))
+            .collect();
         Experiment::parse(&lines.join("\n")).map_err(|why| CliError::Message(why.to_string()))
     }
 
