@@ -25,7 +25,12 @@ fn built_in_lessons_and_the_manual_are_known_by_name() {
     let help = elsewhere(&["--help"]).out;
     let topics = help.split_once("a part of the manual:").unwrap().1.split([',', '.', ' ', '\n']);
     for topic in topics.filter(|word| word.len() > 2) {
-        assert!(elsewhere(&["help", topic]).out.starts_with("# "), "{topic}");
+        let page = elsewhere(&["help", topic]).out;
+        assert!(page.lines().nth(1).unwrap().starts_with("==="), "{topic}");
+        for line in page.lines().filter(|line| !line.starts_with("    ")) {
+            assert!(line.chars().count() <= 80 || !line.contains(' '), "{topic}: {line}");
+            assert!(!line.starts_with("|-") && !line.contains(".md#"), "{topic}: {line}");
+        }
     }
 }
 

@@ -8,6 +8,7 @@ mod file_arguments;
 mod files;
 mod grade;
 mod guests;
+mod help;
 mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;

@@ -45,3 +45,10 @@ fn progress_is_shown_unless_the_terminal_is_dumb() {
         assert_eq!(text.contains(" a second, "), is_shown, "{text:?}");
     }
 }
+
+#[test]
+fn the_manual_goes_through_the_pager_if_there_is_one() {
+    for (pager, start) in [("tr a-z A-Z", "THE COMMAND LINE"), ("", "The command line")] {
+        assert!(run_on_terminal(Path::new("."), "help command-line", &[("PAGER", pager)]).starts_with(start));
+    }
+}

@@ -8,27 +8,6 @@ use wavetank::learn::lesson::TEXT_MAX;
 
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
 
-/// What `wavetank help TOPIC` prints.
-const TOPICS: [(&str, &str); 12] = [
-    ("command-line", include_str!("../../../docs/command-line.md")),
-    ("goals", include_str!("../../../docs/goals.md")),
-    ("states", include_str!("../../../docs/states.md")),
-    ("lessons", include_str!("../../../docs/lessons.md")),
-    ("teaching", include_str!("../../../docs/teaching.md")),
-    ("formats", include_str!("../../../docs/formats.md")),
-    ("foreign-files", include_str!("../../../docs/foreign-files.md")),
-    ("campaigns", include_str!("../../../docs/campaigns.md")),
-    ("experiments", include_str!("../../../docs/experiments.md")),
-    ("write-your-own", include_str!("../../../docs/write-your-own.md")),
-    ("go-lab", include_str!("../../../docs/go-lab.md")),
-    ("protocol", include_str!("../../../docs/protocol.md")),
-];
-
-/// The part of the manual with that name.
-pub fn topic(name: &str) -> Option<&'static str> {
-    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| *text)
-}
-
 /// The text of a lesson's file, or else of the built-in lesson with that name.
 pub fn lesson_text(path: &InputFile) -> Result<String, CliError> {
     let is_name = path.components().count() == 1 && path.extension().is_none() && !path.is_stdin();

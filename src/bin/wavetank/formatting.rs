@@ -52,3 +52,6 @@ pub fn format_table(
     }
     table.trim_fmt() + "\n"
 }
+
+/// The number of columns at which help and the manual are wrapped.
+pub const HELP_WIDTH: usize = 80;

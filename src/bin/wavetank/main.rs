@@ -6,6 +6,7 @@ mod campaign;
 mod commands;
 mod exit;
 mod formatting;
+mod help;
 mod input_file;
 mod interrupt;
 mod output_file;
@@ -14,53 +15,40 @@ mod progress;
 mod terminal;
 mod unreachable_state;
 
-use crate::exit::CliError;
+use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::terminal::{complain, report};
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
     check_history, export, fuzz, grade, lesson, measure, merge, new, open, power, reach, rules, run, search,
     sheet, shrink, test, together,
 };
 use std::process::ExitCode;
 
-/// Simulate Raft clusters: replay recorded runs, find violated properties, export runs to other programs
+/// Simulate Raft clusters, test your own server, and check the logs of real ones
 #[derive(Parser)]
-#[command(name = "wavetank", version, after_help = AFTER, max_term_width = 100)]
+#[command(name = "wavetank", version)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
 }
 
-const AFTER: &str = "\
-Exit codes:
-  0    success: all properties held, or what you asked for was found or done
-  1    a property was violated, or nothing was found
-  2    wrong usage, or a file that can't be read or written
-  3    a limit such as --memory or --max was reached
-  130  stopped by Ctrl-C
-
-FILE can be `-` for standard input or output.
-
-`wavetank help TOPIC` prints a part of the manual: command-line, goals, states, lessons, teaching, formats, foreign-files,
-campaigns, experiments, write-your-own, go-lab or protocol.";
-
 #[derive(Subcommand)]
 enum Command {
     /// Replay a recording and report what happened
     Run(run::RunArgs),
-    /// Look for violated properties under random faults, one run per seed
+    /// Look for violations under random faults, one run per seed
     Fuzz(fuzz::FuzzArgs),
-    /// Add up the shards of a fuzzing campaign, and shrink what was found
+    /// Add up a fuzzing campaign's shards, and shrink its findings
     Merge(merge::MergeArgs),
-    /// Compare settings over many runs: time to a new leader, time to commit, or availability
+    /// Compare settings by failover time, commit time or availability
     Measure(measure::MeasureArgs),
     /// Find the shortest run that reaches a goal
     Search(search::SearchArgs),
     /// Find a run that leads to a state, or explain why none does
     Reach(reach::ReachArgs),
-    /// Answer what exams ask about a state: who can win, which entries are safe, how logs are repaired
+    /// Answer exam questions about logs: elections, safety, repairs
     Sheet(sheet::SheetArgs),
-    /// Write a starter for a Raft server of your own, in Python or JavaScript
+    /// Write starter code for a Raft server in Python or JavaScript
     New(new::NewArgs),
     /// Test your own Raft server, in any language, against Figure 2
     Test(test::TestArgs),
@@ -70,7 +58,7 @@ enum Command {
     Export(export::ExportArgs),
     /// Check whether a history of client operations is linearizable
     CheckHistory(check_history::CheckHistoryArgs),
-    /// Read what real Raft systems wrote (OVSDB, etcd, NATS and others), tell what happened, and check it
+    /// Summarise and check the logs of etcd, OVSDB, NATS and others
     Open(open::OpenArgs),
     /// Check, list and export lessons for the page
     Lesson(lesson::LessonArgs),
@@ -82,13 +70,11 @@ enum Command {
     Power(power::PowerArgs),
     /// Find violations that need several rules off
     Together(together::TogetherArgs),
-}
-
-/// The part of the manual that `wavetank help TOPIC` asks for. The help of commands is clap's.
-fn asked_topic() -> Option<&'static str> {
-    let words: Vec<_> = std::env::args_os().skip(1).collect();
-    let [help, topic] = &words[..] else { return None };
-    builtin_lessons::topic(topic.to_str()?).filter(|_| help == "help")
+    /// Print a completion script for a shell
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
 }
 
 fn main() -> ExitCode {
@@ -98,18 +84,37 @@ fn main() -> ExitCode {
         anstream::ColorChoice::Never.write_global();
     }
 
-    if let Some(topic) = asked_topic() {
-        return ExitCode::from(if report(topic).is_ok() { 0 } else { 2 });
-    }
-    let cli = match Cli::try_parse() {
-        Ok(cli) => cli,
-        Err(why) => {
-            // A reader that is gone needs no help.
-            let _ = why.print();
-            return ExitCode::from(if why.use_stderr() { 2 } else { 0 });
+    match run_command_line() {
+        Ok(outcome) => ExitCode::from(outcome.code()),
+        Err(CliError::PipeClosed) => ExitCode::SUCCESS,
+        Err(CliError::Interrupted(message)) => {
+            complain(&message);
+            ExitCode::from(interrupt::CODE)
         }
-    };
-    let result = match cli.command {
+        Err(CliError::Message(message)) => {
+            complain(&message);
+            ExitCode::from(2)
+        }
+    }
+}
+
+fn run_command_line() -> CliResult {
+    let words: Vec<_> = std::env::args_os().skip(1).collect();
+    if let [first, topic] = &words[..]
+        && first == "help"
+        && let Some(page) = help::manual::render_topic(&topic.to_string_lossy())
+    {
+        return help::manual::print_paged(&page).map(|()| CliOutcome::Success);
+    }
+    if let Some(name @ ("serve" | "course")) = words.first().and_then(|word| word.to_str()) {
+        return Err(CliError::Message(format!(
+            "`{name}` belongs to the npm package, which contains the page. Use `npx wavetank {name}`."
+        )));
+    }
+
+    let matches = help::extend(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
+    match cli.command {
         Command::Run(arguments) => run::run(&arguments),
         Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
         Command::Merge(arguments) => merge::merge(&arguments),
@@ -128,18 +133,11 @@ fn main() -> ExitCode {
         Command::Rules => rules::rules(),
         Command::Power(arguments) => power::power(&arguments),
         Command::Together(arguments) => together::together(&arguments),
-    };
-    match result {
-        Ok(end) => ExitCode::from(end.code()),
-        // Whoever reads has had enough: that is no mistake.
-        Err(CliError::PipeClosed) => ExitCode::SUCCESS,
-        Err(CliError::Interrupted(sentence)) => {
-            complain(&sentence);
-            ExitCode::from(interrupt::CODE)
-        }
-        Err(CliError::Message(sentence)) => {
-            complain(&sentence);
-            ExitCode::from(2)
+        Command::Completions { shell } => {
+            // The generator panics if a write fails, so it gets a buffer instead of a pipe.
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Cli::command(), "wavetank", &mut script);
+            report(&String::from_utf8_lossy(&script)).map(|()| CliOutcome::Success)
         }
     }
 }

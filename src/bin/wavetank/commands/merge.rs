@@ -44,7 +44,7 @@ pub struct MergeArgs {
 }
 
 const AFTER: &str = "\
-Ends with 1 if something was found, else with 3 if seeds are missing. A find is one cause, as far as can be told: the
+Ends with 1 if something was found, else with 3 if seeds are missing. A find is one cause, as far as can be told: the \
 property, the rule that decided, and the kinds of the events that violate it. Drop its file onto the page to open it.";
 
 /// The shards of a campaign, added up.

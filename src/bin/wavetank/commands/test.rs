@@ -71,8 +71,8 @@ pub struct TestArgs {
 }
 
 const AFTER: &str = "\
-Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started or the lab can't be built.
-`wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for
+Ends with 0 if the stages pass, 1 if one fails, and 2 if the program can't be started or the lab can't be built. \
+`wavetank new python` writes a starter. `wavetank help write-your-own` is the guide, and `wavetank help protocol` is for \
 other languages. `wavetank help go-lab` describes --lab.";
 
 #[derive(Serialize)]
@@ -132,7 +132,10 @@ pub fn test(arguments: &TestArgs) -> CliResult {
         stop: interrupt::heeded_with_children(),
     };
     // A program that can't be started is a mistake in the command, and no verdict on a server.
-    let first = Mutex::new(Some(launch.start().map_err(CliError::Message)?));
+    let first = launch
+        .start()
+        .map_err(|why| CliError::Message(server_files::suggest_command(&arguments.program).unwrap_or(why)))?;
+    let first = Mutex::new(Some(first));
     let start = || {
         let first = first.lock().ok().and_then(|mut first| first.take());
         Ok(Box::new(first.map_or_else(|| launch.start(), Ok)?) as Box<dyn Program>)

@@ -1,5 +1,6 @@
 //! Recognises the files of the server under test.
 
+use crate::formatting::quoted;
 use crate::input_file::InputFile;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::overwrites;
@@ -48,4 +49,26 @@ fn list_named_files(program: &[OsString]) -> Vec<InputFile> {
         files.extend(env::split_paths(&folders).map(|folder| InputFile::new(folder.join(name))));
     }
     files
+}
+
+/// Suggests a command if `program` failed to start, although its first word is a file that exists.
+pub fn suggest_command(program: &[OsString]) -> Option<String> {
+    let file = Path::new(program.first()?);
+    if !file.is_file() {
+        return None;
+    }
+    let prefix = match file.extension().and_then(|it| it.to_str()) {
+        Some("py") if cfg!(windows) => "python ",
+        Some("py") => "python3 ",
+        Some("js" | "mjs" | "cjs") => "node ",
+        _ if file.components().count() == 1 => "./",
+        _ => return None,
+    };
+
+    let words: Vec<String> = program.iter().map(|word| quoted(&word.to_string_lossy())).collect();
+    Some(format!(
+        "`{}` can't be started as it is. Try: wavetank test -- {prefix}{}",
+        file.display(),
+        words.join(" ")
+    ))
 }

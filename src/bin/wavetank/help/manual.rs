@@ -1,0 +1,54 @@
+//! The pages of the manual that `wavetank help TOPIC` prints.
+
+use super::markdown;
+use crate::exit::CliError;
+use crate::terminal::{is_dumb, report};
+use std::io::{self, IsTerminal, Write};
+use std::process::{Command, Stdio};
+
+/// The name and the Markdown of each page.
+const TOPICS: [(&str, &str); 12] = [
+    ("command-line", include_str!("../../../../docs/command-line.md")),
+    ("goals", include_str!("../../../../docs/goals.md")),
+    ("states", include_str!("../../../../docs/states.md")),
+    ("lessons", include_str!("../../../../docs/lessons.md")),
+    ("teaching", include_str!("../../../../docs/teaching.md")),
+    ("formats", include_str!("../../../../docs/formats.md")),
+    ("foreign-files", include_str!("../../../../docs/foreign-files.md")),
+    ("campaigns", include_str!("../../../../docs/campaigns.md")),
+    ("experiments", include_str!("../../../../docs/experiments.md")),
+    ("write-your-own", include_str!("../../../../docs/write-your-own.md")),
+    ("go-lab", include_str!("../../../../docs/go-lab.md")),
+    ("protocol", include_str!("../../../../docs/protocol.md")),
+];
+
+pub fn list_topics() -> String {
+    TOPICS.map(|(name, _)| name).join(", ")
+}
+
+/// Returns a page as wrapped plain text.
+pub fn render_topic(name: &str) -> Option<String> {
+    TOPICS.iter().find(|(topic, _)| *topic == name).map(|(_, text)| markdown::render(text))
+}
+
+/// Prints a text, on a terminal through `$PAGER` or `less`.
+pub fn print_paged(text: &str) -> Result<(), CliError> {
+    if io::stdout().is_terminal() && !is_dumb() && run_pager(text).is_some() {
+        return Ok(());
+    }
+    report(text)
+}
+
+/// Returns `None` if no pager could be started.
+fn run_pager(text: &str) -> Option<()> {
+    let words = shlex::split(&std::env::var("PAGER").unwrap_or_else(|_| "less".into()))?;
+    let (program, arguments) = words.split_first()?;
+    let mut pager = Command::new(program).args(arguments).stdin(Stdio::piped()).spawn().ok()?;
+
+    // Ctrl-C is meant for the pager, and the reader may quit before the end.
+    crate::interrupt::heeded();
+    if let Some(mut stdin) = pager.stdin.take() {
+        let _ = stdin.write_all(text.as_bytes());
+    }
+    pager.wait().ok().map(drop)
+}

@@ -1,0 +1,71 @@
+//! The help lists every command, fits a terminal, and has examples that work.
+
+use super::file_arguments::create_inputs;
+use super::guests::in_folder;
+use super::{command, ends, file, said};
+use std::fs;
+
+/// Returns the commands that a help lists, in its order.
+fn list_commands(help: &str) -> Vec<&str> {
+    let rows = help.split_once("Options:").unwrap().0.lines().filter_map(|line| line.strip_prefix("  "));
+    rows.filter_map(|row| row.split(' ').next()).filter(|name| !["", "help"].contains(name)).collect()
+}
+
+#[test]
+fn every_command_is_in_a_group_and_is_completed() {
+    let help = ends(&["--help"], 0);
+    assert!(help.contains("\nTeach:\n  lesson ") && help.lines().all(|line| line.len() <= 80), "{help}");
+    let mut grouped = list_commands(&help);
+    grouped.push("help");
+    grouped.sort_unstable();
+
+    let script = ends(&["completions", "bash"], 0);
+    let mut completed: Vec<&str> =
+        script.lines().filter_map(|line| line.trim().strip_prefix("wavetank,")?.strip_suffix(')')).collect();
+    completed.sort_unstable();
+    assert_eq!(grouped, completed);
+    for shell in ["zsh", "fish", "powershell"] {
+        assert!(ends(&["completions", shell], 0).contains("step-limit"), "{shell}");
+    }
+}
+
+#[test]
+fn every_help_is_wrapped_and_its_examples_run() {
+    let folder = create_inputs("examples");
+    fs::create_dir(folder.join("logs")).unwrap();
+    fs::copy(file("tests/foreign/ovsdb/replaced/a.db"), folder.join("logs/a.db")).unwrap();
+    let mut names: Vec<String> = list_commands(&ends(&["--help"], 0)).into_iter().map(String::from).collect();
+    names.extend(list_commands(&ends(&["lesson", "--help"], 0)).iter().map(|name| format!("lesson {name}")));
+
+    for name in names {
+        let help = in_folder(&folder, &format!("{name} --help")).out;
+        assert!(help.lines().all(|line| line.chars().count() <= 80), "{help}");
+        let section = help.split_once("Examples:\n").expect(&name).1.split("\n\n").next().unwrap();
+        assert!(section.contains(&format!("  wavetank {name}")), "{help}");
+
+        for line in section.lines().filter(|line| !line.starts_with("  #")) {
+            let words = shlex::split(line.strip_prefix("  wavetank ").expect(line)).unwrap();
+            let words: Vec<&str> = words.iter().map(String::as_str).collect();
+            let expected = match words[..] {
+                // The starter is incomplete, and the recording has a violation.
+                ["test", ..] | ["run", _] => 1,
+                // Shards and facts are missing.
+                ["merge" | "together", ..] => 3,
+                _ => 0,
+            };
+            let output = said(command(&words).current_dir(&folder).output().unwrap());
+            assert_eq!(output.code, expected, "{line}\n{}{}", output.out, output.err);
+        }
+    }
+}
+
+#[test]
+fn common_mistakes_get_the_right_command() {
+    let folder = create_inputs("hints");
+    for (line, hint) in
+        [("serve", "`npx wavetank serve`"), ("test server.py", "wavetank test -- python3 server.py")]
+    {
+        let output = in_folder(&folder, line);
+        assert!(output.code == 2 && output.err.contains(hint), "{}", output.err);
+    }
+}
