@@ -1,20 +1,12 @@
 //! A table as CSV.
 
-use csv_core::Writer;
-
+/// Formats rows of equal length.
 pub(super) fn write(table: &[Vec<String>]) -> String {
-    let (mut writer, mut bytes) = (Writer::new(), Vec::new());
-    for line in table {
-        // Every byte may be a quote, and every field has two more and a comma.
-        let mut buffer = vec![0; line.iter().map(|field| 2 * field.len() + 3).sum::<usize>() + 4];
-        let mut end = 0;
-        for (column, field) in line.iter().enumerate() {
-            end += if column > 0 { writer.delimiter(&mut buffer[end..]).1 } else { 0 };
-            end += writer.field(field.as_bytes(), &mut buffer[end..]).2;
-        }
-        end += writer.terminator(&mut buffer[end..]).1;
-        bytes.extend(&buffer[..end]);
+    let mut writer = ::csv::Writer::from_writer(Vec::new());
+    for row in table {
+        writer.write_record(row).expect("all rows have the same length");
     }
+    let bytes = writer.into_inner().expect("writing to memory never fails");
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
