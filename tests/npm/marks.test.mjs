@@ -97,7 +97,8 @@ test("the package checks, exports and grades, as docs/teaching.md says", () => {
   const version = /assignment: (\w+)/.exec(place.must(`${PROGRAM} lesson export p/a.md --no-solutions`))[1];
   place.write("p/in/ada_7_8_work.json", JSON.stringify({ lessons: [{ lesson: `course/a.md@${version}`, answers: [[0, { chosen: 1, right: 0 }]] }] }));
   assert.match(place.must(`${PROGRAM} grade p/in --assignment p/a.md --format canvas --xlsx p/grades.xlsx`), /\nada,7,,1\n$/);
-  assert.match(readFileSync(join(place.folder, "p/grades.xlsx"), "latin1"), /^PK/);
+  const workbook = readFileSync(join(place.folder, "p/grades.xlsx"), "utf8");
+  for (const cell of [">Points (of 1)<", ">ada_7_8_work<", '<c r="C2"><v>1</v></c>']) assert.ok(workbook.includes(cell), cell);
   assert.match(place.run(`${PROGRAM} grade p/in --assignment votes`).stdout, /the lesson ‘votes’ was not begun/);
   const wrong = place.run(`${PROGRAM} grade p/in --assignment p/a.md --format excel`);
   assert.deepEqual([wrong.status, /--format: unknown variant/.test(wrong.stderr)], [2, true]);

@@ -2,7 +2,6 @@
 
 use crate::collections::sort_by;
 use crate::i18n::{Said, say};
-use crate::import;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rawzip::{CompressionMethod, ZipArchive};
 
@@ -101,7 +100,7 @@ impl Entry<'_> {
             CompressionMethod::DEFLATE => decompress_to_vec_with_limit(self.data, self.size as usize).ok(),
             _ => return Err(say!("grade-zip-method")),
         };
-        let is_whole = |bytes: &Vec<u8>| bytes.len() as u64 == self.size && import::crc32(bytes) == self.crc;
+        let is_whole = |bytes: &Vec<u8>| bytes.len() as u64 == self.size && rawzip::crc32(bytes) == self.crc;
         bytes.filter(is_whole).ok_or_else(|| say!("grade-zip-damaged"))
     }
 }

@@ -1,9 +1,10 @@
 //! A table as an Office Open XML workbook (ECMA-376). Unlike CSV, it opens alike in every locale, and its texts stay texts: neither
 //! formulas nor numbers without their leading zeros.
 //!
-//! It is five small files in an uncompressed zip. They are written here, since rawzip's writer brings a table of 16 kB into the page.
+//! It is five small files in an uncompressed zip.
 
-use crate::import::crc32;
+use rawzip::ZipArchiveWriter;
+use std::io::Write;
 use wavetank_explain::layout::escape_xml;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
@@ -33,6 +34,7 @@ pub fn workbook(table: &[Vec<String>]) -> Vec<u8> {
         ("xl/_rels/workbook.xml.rels", relation("worksheet", "worksheets/sheet1.xml")),
         ("xl/worksheets/sheet1.xml", sheet(table)),
     ])
+    .expect("writing to memory never fails")
 }
 
 fn sheet(table: &[Vec<String>]) -> String {
@@ -64,31 +66,14 @@ fn column_name(column: usize) -> String {
     format!("{before}{}", char::from(b'A' + (column % 26) as u8))
 }
 
-fn zip(files: &[(&str, String)]) -> Vec<u8> {
-    let (mut body, mut directory) = (Vec::new(), Vec::new());
-    let word = |number: usize| (number as u32).to_le_bytes();
+fn zip(files: &[(&str, String)]) -> Result<Vec<u8>, rawzip::Error> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, xml) in files {
-        let data = format!(r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#).into_bytes();
-        // Version 2.0, no flags, stored, on 1 January 1980; then the checksum, both sizes, and the name's length without extra fields.
-        let start: &[u8] = &[20, 0, 0, 0, 0, 0, 0, 0, 0x21, 0];
-        let header =
-            [start, &crc32(&data).to_le_bytes(), &word(data.len()), &word(data.len()), &word(name.len())]
-                .concat();
-        directory.extend(
-            [b"PK\x01\x02\x14\0", &header[..], &[0; 10], &word(body.len()), name.as_bytes()].concat(),
-        );
-        body.extend([b"PK\x03\x04", &header[..], name.as_bytes(), &data].concat());
+        let (mut entry, config) = archive.new_file(*name).start()?;
+        let mut writer = config.wrap(&mut entry);
+        write!(writer, r#"<?xml version="1.0" encoding="UTF-8" standalone="yes"?>{xml}"#)?;
+        let (_, descriptor) = writer.finish()?;
+        entry.finish(descriptor)?;
     }
-    let count = &word(files.len())[..2];
-    [
-        &body[..],
-        &directory,
-        b"PK\x05\x06\0\0\0\0",
-        count,
-        count,
-        &word(directory.len()),
-        &word(body.len()),
-        &[0; 2],
-    ]
-    .concat()
+    archive.finish()
 }
