@@ -1,6 +1,7 @@
 //! Each mark belongs to one student and one lesson, and goes back to the platform that the files came from.
 
 use super::class::{typed, write, zip};
+use super::guests::in_folder;
 use super::{file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
@@ -140,4 +141,46 @@ fn marks_go_back_to_canvas_and_moodle_and_whoever_is_left_out_is_named() {
     );
     let expected = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 4822,'=Bo,1.00,-\nParticipant 4821,\"Doe, Jane\",2.00,-\n";
     assert_eq!((moodle.out.as_str(), moodle.code), (expected, 0));
+}
+
+#[test]
+fn the_submitter_is_found_in_the_whole_path_and_conflicting_ids_are_refused() {
+    let folder = folder("marks-paths");
+    let work = typed("export.json");
+    write(&folder, "week5.md", typed("week5.md"));
+    write(&folder, "A_4821_assignsubmission_file/s0.json", &work);
+    write(&folder, "B_4822_assignsubmission_file/s1.json", &work);
+    for (archive, names) in [
+        ("quiz_2026_10_a.zip", "a_101_901_work.json b_102_902_work.json"),
+        ("quiz_2026_11_late.zip", "c_103_903_work.json"),
+        ("d_LATE_104_904_work.zip", "work.json"),
+        ("e_105_905_work.zip", "a_101_901_work.json"),
+        ("hw_1_2_all.zip", "a_101_901_work.json b_102_902_work.json"),
+    ] {
+        write(&folder, archive, zip(&Vec::from_iter(names.split(' ').map(|name| (name, work.as_bytes())))));
+    }
+
+    for (files, format, lines, code) in [
+        ("quiz_2026_10_a.zip quiz_2026_11_late.zip", "canvas", "a,101,,2 b,102,,2 c,103,,2", 0),
+        ("d_LATE_104_904_work.zip", "canvas", "d,104,,2", 0),
+        ("hw_1_2_all.zip", "canvas", "a,101,,2 b,102,,2", 0),
+        ("hw_1_2_all.zip d_LATE_104_904_work.zip", "canvas", "d,104,,2", 1),
+        ("e_105_905_work.zip", "canvas", "", 1),
+        (
+            "A_4821_assignsubmission_file B_4822_assignsubmission_file",
+            "moodle",
+            "Participant 4821,A,2.00,- Participant 4822,B,2.00,-",
+            0,
+        ),
+        (
+            "A_4821_assignsubmission_file/../B_4822_assignsubmission_file/s1.json",
+            "moodle",
+            "Participant 4822,B,2.00,-",
+            0,
+        ),
+    ] {
+        let output = in_folder(&folder, &format!("grade {files} --assignment week5.md --format {format}"));
+        let rows: Vec<&str> = output.out.lines().skip(if format == "canvas" { 2 } else { 1 }).collect();
+        assert_eq!((rows.join(" ").as_str(), output.code), (lines, code), "{files}: {}", output.err);
+    }
 }

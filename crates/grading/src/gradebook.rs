@@ -7,8 +7,16 @@ use super::csv::{self, plain};
 use super::platform::{Platform, Submitter};
 use crate::i18n::{Said, say};
 
-/// A file, and its points if it was graded.
-pub type Mark<'a> = (&'a str, Option<u32>);
+/// The points that one file has earned.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Mark {
+    /// The file's name in messages.
+    pub file: String,
+    /// The path in which the student's ID is looked for.
+    pub whole_path: String,
+    /// `None` if the file was not graded.
+    pub points: Option<u32>,
+}
 
 /// A CSV file of marks that a learning platform imports.
 #[derive(Debug)]
@@ -28,9 +36,9 @@ impl Gradebook {
     pub fn new(platform: Platform, title: &str, most: u32, marks: &[Mark]) -> Gradebook {
         let mut students: Vec<(Submitter, Vec<u32>)> = Vec::new();
         let mut left_out = Vec::new();
-        for (file, points) in marks {
-            let Some(student) = platform.submitter(file) else {
-                left_out.push(say!("grade-no-id", file = *file, platform = platform.name()));
+        for Mark { file, whole_path, points } in marks {
+            let Some(student) = platform.submitter(whole_path) else {
+                left_out.push(say!("grade-no-id", file = file.as_str(), platform = platform.name()));
                 continue;
             };
             match students.iter_mut().find(|(known, _)| known.id == student.id) {

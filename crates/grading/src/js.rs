@@ -1,6 +1,6 @@
 //! Grading for the npm package's program. It is no part of the package's interface.
 
-use super::{Class, workbook};
+use super::{Class, ClassFile, workbook};
 use crate::i18n::say;
 use crate::import;
 use crate::learn::lesson::TEXT_MAX;
@@ -22,19 +22,18 @@ impl Grader {
         Ok(Grader(class))
     }
 
-    /// `read` returns the file's bytes, or else why it can't be read.
-    pub fn add(&mut self, path: &str, size: f64, read: &Function) -> Result<(), String> {
-        let read = || match read.call0(&JsValue::UNDEFINED).and_then(JsCast::dyn_into::<Uint8Array>) {
+    /// See [`Class::add_files`]. `files` is JSON. `read` returns a file's bytes, or else why it can't be read.
+    #[wasm_bindgen(js_name = addFiles)]
+    pub fn add_files(&mut self, files: &str, read: &Function) -> Result<(), String> {
+        let files: Vec<ClassFile> = serde_json::from_str(files).map_err(|why| why.to_string())?;
+        let read = |at: usize| match read
+            .call1(&JsValue::UNDEFINED, &at.into())
+            .and_then(JsCast::dyn_into::<Uint8Array>)
+        {
             Ok(bytes) => Ok(bytes.to_vec()),
             Err(why) => Err(say!("grade-unreadable", why = why.as_string().unwrap_or_default())),
         };
-        Ok(self.0.add(path, size as u64, &read)?)
-    }
-
-    /// See [`Class::add_archive`].
-    #[wasm_bindgen(js_name = addArchive)]
-    pub fn add_archive(&mut self, bytes: &[u8]) -> Result<(), String> {
-        Ok(self.0.add_archive(bytes, &|_| ())?)
+        Ok(self.0.add_files(&files, &read, &|_| ())?)
     }
 
     /// See [`Class::report`].

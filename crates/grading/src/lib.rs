@@ -2,6 +2,7 @@
 
 mod address;
 mod archive;
+mod class_file;
 mod csv;
 mod gradebook;
 mod identity;
@@ -16,6 +17,7 @@ mod walk;
 mod workbook;
 
 pub use archive::{ARCHIVE_MAX, is_zip};
+pub use class_file::ClassFile;
 pub use gradebook::{Gradebook, Mark};
 pub use platform::Platform;
 pub use report::{Report, ReportFormat};
@@ -44,6 +46,8 @@ const ADDRESSES_MAX: usize = 100;
 pub struct Row {
     /// The file's path, without the extension `.json`.
     pub file: String,
+    /// The file's whole path, which may hold the student's ID on a platform.
+    whole_path: String,
     /// The name or ID that the student has typed.
     pub student: String,
     /// The grade, if the file has work on this lesson.
@@ -114,7 +118,7 @@ impl Class {
         size: u64,
         read: &dyn Fn() -> Result<Vec<u8>, Said>,
     ) -> Result<(), Said> {
-        self.grade_all(|walk| walk.file(path, size, read))
+        self.grade_all(|walk| walk.file(&class_file::SubmissionPath::default().join(path), size, read))
     }
 
     /// Grades the archive of the whole class. `progress` hears how many of its files are done, in percent.
@@ -122,18 +126,47 @@ impl Class {
     /// # Errors
     /// When it can't be read, or is beyond the limits.
     pub fn add_archive(&mut self, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
-        self.grade_all(|walk| walk.archive(bytes, progress))
+        self.grade_all(|walk| walk.visit_sole_archive("", bytes, progress))
+    }
+
+    /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
+    /// within the limits. `progress` receives a percentage.
+    ///
+    /// # Errors
+    /// When the class exceeds the limits, or its only archive can't be read.
+    pub fn add_files(
+        &mut self,
+        files: &[ClassFile],
+        read: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
+        progress: &dyn Fn(usize),
+    ) -> Result<(), Said> {
+        self.grade_all(|walk| walk.visit_all(files, read, progress))
+    }
+
+    /// Returns the mark of each row, for a [`Gradebook`].
+    #[must_use]
+    pub fn marks(&self) -> Vec<Mark> {
+        self.rows
+            .iter()
+            .map(|row| Mark {
+                file: row.file.clone(),
+                whole_path: row.whole_path.clone(),
+                points: row.grade.as_ref().map(|grade| self.points(grade).0),
+            })
+            .collect()
     }
 
     /// Grades each file that `walk` finds.
     fn grade_all(&mut self, walk: impl FnOnce(&mut Walk) -> Result<(), Said>) -> Result<(), Said> {
-        let (mut rows, mut totals) = (Vec::new(), self.totals);
+        let mut rows = Vec::new();
+        let mut totals = self.totals;
         let result = walk(&mut Walk {
             totals: &mut totals,
             take: &mut |path, bytes| {
-                let (file, lower) = (path.strip_suffix(".json").unwrap_or(path).into(), path.to_lowercase());
+                let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
+                let lower = path.name.to_lowercase();
                 let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
-                let mut row = Row { file, is_stray, ..Row::default() };
+                let mut row = Row { file, whole_path: path.whole.clone(), is_stray, ..Row::default() };
                 let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
                 row.notes.extend(graded.err().map(String::from));
                 rows.push(row);

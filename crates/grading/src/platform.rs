@@ -2,6 +2,8 @@
 //!
 //! The names are those of `lib/content_zipper.rb` in Canvas, and of `mod/assign/classes/downloader.php` in Moodle.
 
+use super::class_file::is_archive;
+
 /// A learning platform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -36,26 +38,58 @@ impl Platform {
         }
     }
 
-    /// `None` if the path names no student, or can be read in two ways.
+    /// Finds the student in a file's whole path. `None` if the path names no student, or several, or is ambiguous.
     pub(super) fn submitter(self, path: &str) -> Option<Submitter<'_>> {
-        match self {
-            Platform::Canvas if path.contains("_assignsubmission_") => None,
-            // Canvas makes no folders, so those are the teacher's, or are in a student's archive.
-            Platform::Canvas => {
-                let last = path.rsplit('/').next();
-                let files = path.split('/').filter(|part| part.to_lowercase().ends_with(".zip")).chain(last);
-                files.filter_map(in_canvas).next().flatten()
+        let mut parts = Vec::new();
+        for part in path.split('/') {
+            if part == ".." {
+                parts.pop();
+            } else {
+                parts.push(part);
             }
-            Platform::Moodle => path.split('/').find_map(in_moodle),
+        }
+
+        let named: Vec<Submitter> = match self {
+            Platform::Moodle => parts.into_iter().filter_map(in_moodle).collect(),
+            Platform::Canvas if path.contains("_assignsubmission_") => return None,
+            Platform::Canvas => list_canvas_submitters(&parts)?,
+        };
+        named.first().filter(|first| named.iter().all(|other| other.id == first.id)).cloned()
+    }
+}
+
+/// Returns the students that the parts of a path name, outermost first. `None` if a name is anonymous or ambiguous.
+fn list_canvas_submitters<'a>(parts: &[&'a str]) -> Option<Vec<Submitter<'a>>> {
+    let (file, parents) = parts.split_last()?;
+    let mut named = Vec::new();
+    // Canvas makes no folders, so only archives and the file itself can have its names.
+    for part in parents.iter().filter(|part| is_archive(part)).chain([file]) {
+        let Some(submitter) = in_canvas(part) else { continue };
+        let submitter = submitter?;
+        // This marker shows that Canvas named the archive, so the names inside are the student's own.
+        let is_certain = part.contains(&format!("_LATE_{}_", submitter.id));
+        named.push(submitter);
+        if is_certain {
+            break;
         }
     }
+    Some(named)
+}
+
+/// Whether two numbers are a year and a month, as in `quiz_2026_10_a.zip`, rather than two IDs.
+fn is_date(year: &str, month: &str) -> bool {
+    matches!(year.parse(), Ok(2000..=2099_u32)) && month.len() == 2 && matches!(month.parse(), Ok(1..=12_u32))
 }
 
 /// Parses a Canvas file name. `Some(None)` if it has Canvas's form, but is anonymous or ambiguous.
 fn in_canvas(file: &str) -> Option<Option<Submitter<'_>>> {
     let words: Vec<&str> = file.split('_').collect();
     let has_ids = |at: &usize| is_number(words[*at]) && is_number(words[at + 1]);
-    let at = (1..words.len().saturating_sub(2)).find(has_ids).filter(|_| !is_number(words[0]))?;
+    let at = (1..words.len().saturating_sub(2)).find(has_ids)?;
+    if is_number(words[0]) || is_date(words[at], words[at + 1]) {
+        return None;
+    }
+
     let is_late = words[at - 1] == "LATE";
     // A third number may end the student's name, or begin that of the file.
     let is_ambiguous = !is_late && words.len() > at + 3 && is_number(words[at + 2]);

@@ -1,7 +1,7 @@
 //! Formats the grades of a class for the command line and the npm package's program.
 
 use super::csv::{self, plain};
-use super::{Class, Gradebook, Mark, Platform, Row};
+use super::{Class, Gradebook, Platform, Row};
 use crate::learn::grade::{Grade, Item, Outcome};
 use serde::Serialize;
 use std::fmt::Write as _;
@@ -79,9 +79,7 @@ impl Class {
     }
 
     fn gradebook(&self, platform: Platform) -> Gradebook {
-        let points = |row: &Row| row.grade.as_ref().map(|grade| self.points(grade).0);
-        let marks: Vec<Mark> = self.rows.iter().map(|row| (row.file.as_str(), points(row))).collect();
-        Gradebook::new(platform, &self.title, self.most_points(), &marks)
+        Gradebook::new(platform, &self.title, self.most_points(), &self.marks())
     }
 }
 

@@ -1,5 +1,6 @@
 //! Extracts the source code of students' Raft servers from their files. Nothing here runs it.
 
+use super::class_file::SubmissionPath;
 use super::walk::{Totals, Walk};
 use crate::i18n::{Said, say};
 use crate::import;
@@ -44,7 +45,8 @@ pub fn find(
     bytes: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
 ) -> Result<Vec<Vec<String>>, Said> {
     let mut rows = Vec::new();
-    let mut take = |path: &str, bytes: Result<Vec<u8>, Said>| {
+    let mut take = |path: &SubmissionPath, bytes: Result<Vec<u8>, Said>| {
+        let path = path.name.as_str();
         let mut add = |student: &str, language: &str, text| {
             rows.push(vec![path.into(), student.into(), language.into(), text])
         };
@@ -58,7 +60,7 @@ pub fn find(
     };
     let mut walk = Walk { totals: &mut Totals::default(), take: &mut take };
     for (at, (path, size)) in files.iter().enumerate() {
-        walk.file(path, *size, &|| bytes(at))?;
+        walk.file(&SubmissionPath::default().join(path), *size, &|| bytes(at))?;
     }
     Ok(rows)
 }

@@ -9,11 +9,10 @@ import { Mistake } from "./mistake.js";
 
 /** @typedef {{ assignment: string, address?: string, format?: string, xlsx?: string }} GradeOptions */
 
-const ARCHIVE_MAX = 200_000_000;
 const FILES_MAX = 5000;
 
 /** @param {string} path */
-const isArchive = (path) => /\.zip$/i.test(path) && statSync(path).isFile();
+const withSlashes = (path) => path.replaceAll(sep, "/");
 /** @param {string} path */
 const sizeOf = (path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
@@ -50,18 +49,20 @@ function walk(folder, files) {
 }
 
 /**
- * All files, each named by its path below its argument, or by its whole path where that alone tells files apart.
+ * The files that the arguments name or contain, sorted by path, with the fields of `ClassFile` in crates/grading.
  * @param {string[]} paths
  */
 function listFiles(paths) {
-  const files = paths.flatMap((path) => {
-    if (statSync(path).isDirectory()) return walk(path, []).map((file) => ({ file, folder: path, name: relative(path, file) }));
-    // A file that is named by itself is meant as progress, whatever its ending.
-    return [{ file: path, folder: dirname(path), name: isArchive(path) ? basename(path) : `${parse(path).name}.json` }];
-  });
-  const areDistinct = new Set(files.map(({ name }) => name)).size === files.length;
-  const named = files.map(({ file, folder, name }) => ({ file, name: (areDistinct ? name : join(folder, name)).replaceAll(sep, "/") }));
-  return named.toSorted((one, other) => (one.file < other.file ? -1 : 1));
+  const files = paths.flatMap((path) =>
+    (statSync(path).isDirectory() ? walk(path, []) : [path]).map((file) => ({
+      file,
+      argument: withSlashes(path),
+      below: file === path ? null : withSlashes(relative(path, file)),
+      wholePath: withSlashes(resolve(file)),
+      size: sizeOf(file),
+    })),
+  );
+  return files.toSorted((one, other) => (one.file < other.file ? -1 : 1));
 }
 
 /** @param {string} file */
@@ -74,18 +75,13 @@ function tryToRead(file) {
 }
 
 /**
- * @param {string[]} paths
+ * @param {ReturnType<typeof listFiles>} files
  * @param {GradeOptions} options
  */
-function gradeAll(paths, { assignment, address }) {
+function gradeAll(files, { assignment, address }) {
   const file = existsSync(assignment) ? resolve(assignment) : undefined;
   const grader = new Grader(file ?? assignment, readLesson(assignment), address ?? (file && findAddress(file)));
-  if (paths.length === 1 && isArchive(paths[0])) {
-    if (sizeOf(paths[0]) > ARCHIVE_MAX) throw new Mistake(`${paths[0]} is longer than ${ARCHIVE_MAX} bytes.`);
-    grader.addArchive(readFileSync(paths[0]));
-  } else {
-    for (const { name, file: path } of listFiles(paths)) grader.add(name, sizeOf(path), () => tryToRead(path));
-  }
+  grader.addFiles(JSON.stringify(files), (at) => tryToRead(files[at].file));
   return grader;
 }
 
@@ -96,9 +92,10 @@ function gradeAll(paths, { assignment, address }) {
  */
 export function grade(paths, options) {
   const { assignment, format = "table", xlsx } = options;
+  const files = listFiles(paths);
   if (xlsx && [assignment, ...paths].some((path) => resolve(path) === resolve(xlsx))) throw new Mistake(`${xlsx} would overwrite an input.`);
   try {
-    const grader = gradeAll(paths, options);
+    const grader = gradeAll(files, options);
     const { text, warnings, isComplete } = grader.report(format, parse(assignment).name);
     for (const warning of warnings) console.error(`wavetank: ${printable(warning)}`);
     if (!text) throw new Mistake("no .json file is there. Name the folder with the learners' files.");

@@ -8,9 +8,8 @@ use crate::overwrite_check::check_outputs;
 use crate::terminal::{StyledText, complain};
 use clap::{Args, ValueEnum};
 use std::fs;
-use std::io::Read;
 use std::path::{Path, PathBuf};
-use wavetank::grading::{ARCHIVE_MAX, Class, FILES_MAX, Report, ReportFormat, workbook};
+use wavetank::grading::{ARCHIVE_MAX, Class, ClassFile, FILES_MAX, Report, ReportFormat, workbook};
 use wavetank::i18n::say;
 
 #[derive(Args)]
@@ -73,7 +72,12 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
         class.set_address(&address);
     }
 
-    read_class(&mut class, &arguments.files)?;
+    let (inputs, files): (Vec<_>, Vec<_>) = list_files(&arguments.files)?.into_iter().unzip();
+    let read = |at: usize| {
+        inputs[at].read_bytes(ARCHIVE_MAX).map_err(|why| say!("grade-unreadable", why = why.to_string()))
+    };
+    class.add_files(&files, &read, &|_| ()).map_err(|why| CliError::Message(why.into()))?;
+
     let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
     let Report { text, warnings, is_complete, .. } = class.report(arguments.format.into(), &name);
     warnings.iter().for_each(|warning| complain(warning));
@@ -97,60 +101,32 @@ fn address_in_course(file: &Path) -> Option<String> {
     Some(format!("course/{}", below.to_string_lossy()))
 }
 
-fn read_class(class: &mut Class, paths: &[InputFile]) -> Result<(), CliError> {
-    if let [archive] = paths
-        && is_archive(archive)
-    {
-        if size(archive) > ARCHIVE_MAX {
-            return Err(file_error(archive, say!("file-too-long", most = ARCHIVE_MAX.to_string())));
-        }
-        let bytes = archive.read_bytes(ARCHIVE_MAX).map_err(|why| read_error(archive, &why))?;
-        return class.add_archive(&bytes, &|_| ()).map_err(|why| file_error(archive, why));
-    }
-    for (name, path) in listed(paths)? {
-        let read = || {
-            InputFile::new(&path)
-                .read_bytes(ARCHIVE_MAX)
-                .map_err(|why| say!("grade-unreadable", why = why.to_string()))
-        };
-        class.add(&name, size(&path), &read).map_err(|why| CliError::Message(why.into()))?;
-    }
-    Ok(())
-}
-
-fn is_archive(path: &Path) -> bool {
-    path.is_file() && path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
-}
-
-fn size(path: &Path) -> u64 {
-    fs::metadata(path).map_or(0, |metadata| metadata.len())
-}
-
-/// All files, each with its path below its argument, or with its whole path where that alone tells files apart.
-fn listed(paths: &[InputFile]) -> Result<Vec<(String, PathBuf)>, CliError> {
-    let slashed = |path: &Path| path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+/// Lists the files that the arguments name or contain, sorted by path.
+fn list_files(arguments: &[InputFile]) -> Result<Vec<(InputFile, ClassFile)>, CliError> {
     let mut files = Vec::new();
-    for path in paths {
-        let path: &Path = path;
-        let (folder, mut below) =
-            (if path.is_dir() { path } else { path.parent().unwrap_or(path) }, Vec::new());
-        walk(path, &mut below)?;
-        let name = |file: &Path| match file.strip_prefix(path) {
-            Ok(rest) if path.is_dir() => slashed(rest),
-            // A file that is named by itself is meant as progress, whatever its ending.
-            _ => {
-                let name = Path::new(file.file_name().unwrap_or_default());
-                slashed(&if is_archive(file) { name.into() } else { name.with_extension("json") })
-            }
-        };
-        files.extend(below.into_iter().map(|file| (name(&file), file, folder)));
+    for argument in arguments {
+        let mut paths = Vec::new();
+        walk(argument, &mut paths)?;
+        for path in paths {
+            let file = ClassFile {
+                argument: with_slashes(argument),
+                below: path
+                    .strip_prefix(&**argument)
+                    .ok()
+                    .map(with_slashes)
+                    .filter(|below| !below.is_empty()),
+                whole_path: with_slashes(&std::path::absolute(&path).map_err(|why| read_error(&path, &why))?),
+                size: fs::metadata(&path).map_or(0, |metadata| metadata.len()),
+            };
+            files.push((InputFile::new(path), file));
+        }
     }
-    files.sort();
-    if files.windows(2).any(|pair| pair[0].0 == pair[1].0) {
-        files.iter_mut().for_each(|(name, _, folder)| *name = slashed(&folder.join(&name)));
-    }
-    files.sort_by(|one, other| one.1.cmp(&other.1));
-    Ok(files.into_iter().map(|(name, path, _)| (name, path)).collect())
+    files.sort_by(|(one, _), (other, _)| Path::cmp(one, other));
+    Ok(files)
+}
+
+fn with_slashes(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
 fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {

@@ -22,7 +22,10 @@ pub fn results(sheet: &GradeSheet) -> Html {
     })];
 
     let mut remarks = Vec::new();
-    let marks: Vec<Mark> = sheet.rows[1..].iter().map(|row| (row[0].as_str(), row[2].parse().ok())).collect();
+    let marks: Vec<Mark> = sheet.rows[1..]
+        .iter()
+        .map(|row| Mark { file: row[0].clone(), whole_path: row[0].clone(), points: row[2].parse().ok() })
+        .collect();
     for platform in Platform::ALL {
         let Gradebook { csv, students, left_out, .. } =
             Gradebook::new(platform, &sheet.title, sheet.most, &marks);
