@@ -83,6 +83,7 @@ fn no_spelling_of_an_input_is_accepted_as_an_output() {
         ("check-history history.json --svg @", "history.json"),
         ("together facts.ndjson --sets 0 -o @", "facts.ndjson"),
         ("grade class --assignment week5.md --xlsx @", "week5.md"),
+        ("grade class --assignment week5.md --xlsx @", "class/ada_11_901_work.json"),
         ("test --junit @ -- python3 server.py", "server.py"),
         ("test --junit @ -- python3 script", "script"),
         ("test -o @ -- python3 server.py", "wavetank.py"),
@@ -106,4 +107,12 @@ fn no_spelling_of_an_input_is_accepted_as_an_output() {
     fs::hard_link(folder.join("run.json"), folder.join("hard")).unwrap();
     assert!(in_folder(&folder, "shrink run.json -o hard").err.contains("this is the input file"));
     assert!(in_folder(&folder, "measure commit --csv a --svg ./a").err.contains("two results"));
+}
+
+#[test]
+fn an_earlier_workbook_in_the_graded_folder_is_replaced() {
+    let folder = create_inputs("workbook-again");
+    for _ in 0..2 {
+        assert_eq!(in_folder(&folder, "grade class --assignment week5.md --xlsx class/grades.xlsx").code, 0);
+    }
 }

@@ -102,6 +102,7 @@ test("the package checks, exports and grades, as docs/teaching.md says", () => {
   assert.match(place.run(`${PROGRAM} grade p/in --assignment votes`).stdout, /the lesson ‘votes’ was not begun/);
   place.write("p/bob_LATE_9_10_work.zip", zip({ "work.json": readFileSync(join(place.folder, "p/in/ada_7_8_work.json")) }));
   assert.match(place.must(`${PROGRAM} grade p/bob_LATE_9_10_work.zip --assignment p/a.md --format canvas`), /\nbob,9,,1\n$/);
+  assert.match(place.run(`${PROGRAM} grade p/in --assignment p/a.md --xlsx p/in/ada_7_8_work.json`).stderr, /would overwrite an input/);
   const wrong = place.run(`${PROGRAM} grade p/in --assignment p/a.md --format excel`);
   assert.deepEqual([wrong.status, /--format: unknown variant/.test(wrong.stderr)], [2, true]);
   assert.match(place.run(`${PROGRAM} test`).stderr, /belong to the native program/);

@@ -65,6 +65,16 @@ function listFiles(paths) {
   return files.toSorted((one, other) => (one.file < other.file ? -1 : 1));
 }
 
+/**
+ * Whether two paths lead to one existing file, also through links.
+ * @param {string} one
+ * @param {string} other
+ */
+function isSameFile(one, other) {
+  const [first, second] = [one, other].map((path) => statSync(path, { bigint: true, throwIfNoEntry: false }));
+  return first !== undefined && second !== undefined && first.dev === second.dev && first.ino === second.ino;
+}
+
 /** @param {string} file */
 function tryToRead(file) {
   try {
@@ -93,14 +103,18 @@ function gradeAll(files, { assignment, address }) {
 export function grade(paths, options) {
   const { assignment, format = "table", xlsx } = options;
   const files = listFiles(paths);
-  if (xlsx && [assignment, ...paths].some((path) => resolve(path) === resolve(xlsx))) throw new Mistake(`${xlsx} would overwrite an input.`);
+  // A workbook in the class's folder is never graded, and may be the result of an earlier call.
+  const graded = files.map(({ file }) => file).filter((file) => !file.endsWith(".xlsx"));
+  if (xlsx && xlsx !== "-" && [assignment, ...paths, ...graded].some((path) => isSameFile(path, xlsx))) throw new Mistake(`${xlsx} would overwrite an input.`);
   try {
     const grader = gradeAll(files, options);
     const { text, warnings, isComplete } = grader.report(format, parse(assignment).name);
     for (const warning of warnings) console.error(`wavetank: ${printable(warning)}`);
     if (!text) throw new Mistake("no .json file is there. Name the folder with the learners' files.");
-    if (xlsx) writeFileSync(xlsx, grader.workbook());
-    process.stdout.write(process.stdout.isTTY ? printable(text) : text);
+    if (xlsx === "-") process.stdout.write(grader.workbook());
+    else if (xlsx) writeFileSync(xlsx, grader.workbook());
+    const stream = xlsx === "-" ? process.stderr : process.stdout;
+    stream.write(stream.isTTY ? printable(text) : text);
     return isComplete;
   } catch (error) {
     throw typeof error === "string" ? new Mistake(error) : error;

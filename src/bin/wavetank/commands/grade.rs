@@ -73,6 +73,10 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     }
 
     let (inputs, files): (Vec<_>, Vec<_>) = list_files(&arguments.files)?.into_iter().unzip();
+    // A workbook in the class's folder is never graded, and may be the result of an earlier call.
+    let graded = inputs.iter().filter(|input| input.extension().is_none_or(|it| it != "xlsx"));
+    check_outputs(&arguments.xlsx, graded.chain(&arguments.files).chain([lesson]))?;
+
     let read = |at: usize| {
         inputs[at].read_bytes(ARCHIVE_MAX).map_err(|why| say!("grade-unreadable", why = why.to_string()))
     };
@@ -86,7 +90,6 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     let text = text.ok_or_else(no_files)?;
 
     if let Some(path) = &arguments.xlsx {
-        check_outputs([path], arguments.files.iter().chain([lesson]))?;
         path.write_bytes(&workbook(&class.table()))?;
     }
     print_beside(&StyledText::plain(text), &arguments.xlsx)?;
