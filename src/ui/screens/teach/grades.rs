@@ -1,7 +1,7 @@
 //! Grades a class in a dialog: a lesson and the students' files in, a table and a workbook out.
 
 use super::grade_table::results;
-use super::grading_store::GradingStore;
+use super::grading_store::{GradingStore, GradingSubject};
 use super::server_grades::ServerGrades;
 use crate::collections::sort_by_key;
 use crate::i18n::say;
@@ -24,9 +24,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-/// Stands among the lessons for the servers that students have written. No file can have this name.
-const SERVERS: &str = "/servers";
-
 /// Opens the grading dialog with a lesson, students' files, or both. A lesson is recognised by its content,
 /// but a file inside a folder always counts as a student's.
 pub async fn open_class(page: &Page, all: Vec<File>) {
@@ -39,7 +36,8 @@ pub async fn open_class(page: &Page, all: Vec<File>) {
             && let Ok(text) = files::text(&file, TEXT_MAX).await
             && is_lesson("", &text)
         {
-            store.update(|store| store.choose(&name, Some(Job::Grade(name.clone(), text, None))));
+            let job = Job::Grade(name.clone(), text, None);
+            store.update(|store| store.choose(GradingSubject::Lesson(name), Some(job)));
         } else {
             files.push(file);
         }
@@ -60,13 +58,13 @@ pub fn GradesDialog() -> Html {
 
     let given = store.read();
     let rows = course::use_rows(&page);
-    let chosen = given.lesson.as_deref();
+    let chosen = given.subject.as_ref().map(GradingSubject::value);
     let known =
         library::lessons(&page).iter().map(|own| (own.name.clone(), own.title.clone())).collect::<Vec<_>>();
     let of_course =
         rows.iter().filter(|row| row.href.is_none()).map(|row| (row.lesson.clone(), row.title.clone()));
     let mut options: Vec<(String, String)> = known.into_iter().chain(of_course).collect();
-    options.push((SERVERS.into(), say!("grade-servers").into()));
+    options.push((GradingSubject::Servers.value().into(), say!("grade-servers").into()));
     if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {
         options.insert(0, (String::new(), chosen.map_or_else(|| say!("grade-choose").into(), String::from)));
     }
@@ -75,7 +73,9 @@ pub fn GradesDialog() -> Html {
         html! { <option key={name.clone()} selected={name.is_empty() || Some(name.as_str()) == chosen} value={name.clone()}>{ title }</option> }
     };
     let chooser = page.clone();
-    let onchange = move |event: Event| spawn_local(choose_lesson(chooser.clone(), value_of(&event)));
+    let onchange = move |event: Event| {
+        spawn_local(choose_subject(chooser.clone(), GradingSubject::from_value(value_of(&event))))
+    };
 
     let files = given.files.clone();
     let result = match &given.job {
@@ -103,10 +103,11 @@ pub fn GradesDialog() -> Html {
     }
 }
 
-async fn choose_lesson(page: Page, name: String) {
+async fn choose_subject(page: Page, subject: GradingSubject) {
     let store = page.store::<GradingStore<File>>();
-    store.update(|store| store.choose(&name, (name == SERVERS).then_some(Job::Servers)));
-    if name != SERVERS {
+    let job = (subject == GradingSubject::Servers).then_some(Job::Servers);
+    store.update(|store| store.choose(subject.clone(), job));
+    if let GradingSubject::Lesson(name) = subject {
         let text = load::text(&page, &name).await;
         store.update(|store| store.receive(name, text));
     }

@@ -4,10 +4,36 @@ use crate::ui::pieces::page::ScreenStore;
 use crate::ui::store::storage::KeyStorage;
 use crate::ui::work::jobs::Job;
 
+/// What the class had to hand in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum GradingSubject {
+    /// Work on the lesson of this name.
+    Lesson(String),
+    /// Raft servers of their own.
+    Servers,
+}
+
+impl GradingSubject {
+    /// No lesson's name begins with a slash.
+    const SERVERS_VALUE: &str = "/servers";
+
+    /// Reads the value of an `<option>`.
+    pub fn from_value(value: String) -> GradingSubject {
+        if value == Self::SERVERS_VALUE { Self::Servers } else { Self::Lesson(value) }
+    }
+
+    /// Returns the value of this subject's `<option>`.
+    pub fn value(&self) -> &str {
+        match self {
+            Self::Lesson(name) => name,
+            Self::Servers => Self::SERVERS_VALUE,
+        }
+    }
+}
+
 /// The assignment and the files that the teacher has chosen. `F` is a file handle, which tests replace.
 pub struct GradingStore<F> {
-    /// The name of the chosen lesson.
-    pub lesson: Option<String>,
+    pub subject: Option<GradingSubject>,
     /// The grading job, or the error from loading the lesson. `None` until the lesson has loaded.
     pub job: Option<Result<Job, String>>,
     pub files: Vec<F>,
@@ -15,20 +41,20 @@ pub struct GradingStore<F> {
 
 impl<F: 'static> ScreenStore for GradingStore<F> {
     fn load(_: KeyStorage) -> Self {
-        GradingStore { lesson: None, job: None, files: Vec::new() }
+        GradingStore { subject: None, job: None, files: Vec::new() }
     }
 }
 
 impl<F> GradingStore<F> {
     /// Chooses what to grade. `job` is `None` while the lesson's text is loading.
-    pub fn choose(&mut self, lesson: &str, job: Option<Job>) {
-        self.lesson = Some(lesson.into());
+    pub fn choose(&mut self, subject: GradingSubject, job: Option<Job>) {
+        self.subject = Some(subject);
         self.job = job.map(Ok);
     }
 
     /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.
     pub fn receive(&mut self, lesson: String, text: Result<String, String>) {
-        if self.lesson.as_ref() == Some(&lesson) {
+        if matches!(&self.subject, Some(GradingSubject::Lesson(name)) if *name == lesson) {
             self.job = Some(text.map(|text| Job::Grade(lesson, text, None)));
         }
     }
@@ -48,7 +74,7 @@ impl<F> GradingStore<F> {
     }
 
     pub fn clear(&mut self) {
-        *self = GradingStore { lesson: None, job: None, files: Vec::new() };
+        *self = GradingStore { subject: None, job: None, files: Vec::new() };
     }
 }
 
@@ -58,9 +84,9 @@ mod tests {
 
     #[test]
     fn the_class_is_graded_against_the_lesson_that_was_chosen_last() {
-        let mut store = GradingStore { lesson: None, job: None, files: vec!["ada.json"] };
-        store.choose("slow", None);
-        store.choose("fast", None);
+        let mut store = GradingStore { subject: None, job: None, files: vec!["ada.json"] };
+        store.choose(GradingSubject::Lesson("slow".into()), None);
+        store.choose(GradingSubject::Lesson("fast".into()), None);
         store.set_files(Vec::new());
         store.receive("fast".into(), Ok("# Fast".into()));
         store.receive("slow".into(), Err("offline".into()));
