@@ -232,6 +232,17 @@ fn a_second_ctrl_c_ends_any_command_at_once() {
 fn an_experiment_reports_the_runs_so_far() {
     at_many_moments(&["measure", "commit", "--trials", "1000000", "--threads", "1", "--json"], |said| {
         assert_eq!((said.code, said.err.as_str()), (130, ""), "{}", said.out);
-        !said.out.is_empty() && json(&said.out)["complete"] == false
+        if said.out.is_empty() {
+            return false;
+        }
+
+        let result = json(&said.out);
+        assert_eq!(result["complete"], false);
+        let trials = result["settings"][0]["trials"].as_u64().unwrap();
+        if trials > 0 {
+            let whole = ends(&["measure", "commit", "--trials", &trials.to_string(), "--json"], 0);
+            assert_eq!(result["settings"], json(&whole)["settings"]);
+        }
+        trials > 0
     });
 }
