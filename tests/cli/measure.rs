@@ -7,7 +7,7 @@ use wavetank::timeline::Document;
 
 const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"];
 
-/// `tests/page/measure.test.mjs` holds the page to the same file.
+/// `tests/page/measure.test.mjs` compares the page's result with the same file.
 #[test]
 fn every_value_is_the_same_on_any_number_of_threads() {
     let path = file("tests/golden/measure.csv");
@@ -74,5 +74,21 @@ fn the_manual_has_the_measured_figures() {
         let cell = manual.lines().find(|line| line.contains(row)).unwrap().rsplit('|').nth(1).unwrap();
         let written: f64 = cell.trim().trim_end_matches(" ms").parse().unwrap();
         assert!((json["settings"][0][statistic].as_f64().unwrap() - written).abs() < 1.0, "{row}: {json}");
+    }
+}
+
+#[test]
+fn times_take_units_and_bare_numbers_are_milliseconds() {
+    for (flag, with_unit, bare) in [
+        ("--set", "limit=10s", "limit=10000"),
+        ("--set", "disk=500us", "disk=0.5"),
+        ("--vary", "election=1-2s,500ms-1s,150-300", "election=1000-2000,500-1000,150-300"),
+    ] {
+        let [one, other] = [with_unit, bare]
+            .map(|setting| ends(&["measure", "commit", "--trials", "2", "--json", flag, setting], 0));
+        assert_eq!(one, other);
+    }
+    for setting in ["servers=0.003s", "limit=10days"] {
+        assert_eq!(wavetank(&["measure", "commit", "--set", setting]).code, 2, "{setting}");
     }
 }

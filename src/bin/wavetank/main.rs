@@ -1,128 +1,126 @@
-//! The command line: the same library, natively, on all cores.
-//!
-//! Every command ends with 0 if everything held, 1 if not, 2 if it could not do what was asked, 3 if a bound ended
-//! it, and 130 after Ctrl-C. It says what was wrong and what to do, or how far it came.
+//! The `wavetank` program: parses the command line, runs one command, and returns its exit code.
 
-mod builtin;
+mod arguments;
+mod builtin_lessons;
 mod campaign;
-mod check_history;
-mod export;
-mod fuzz;
-mod grade;
-mod input;
+mod commands;
+mod exit;
+mod formatting;
+mod help;
+mod input_file;
 mod interrupt;
-mod lesson;
-mod limits;
-mod measure;
-mod merge;
-mod new;
-mod open;
-mod output;
-mod power;
-mod reach;
-mod rules;
-mod run;
-mod search;
-mod shard;
-mod sheet;
-mod shrink;
-mod states;
-mod test;
-mod together;
-mod watchman;
+mod output_file;
+mod overwrite_check;
+mod progress;
+mod terminal;
+mod unreachable_state;
 
-use clap::{Parser, Subcommand};
-use output::Fail;
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::terminal::{complain, report};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use commands::{
+    check_history, export, fuzz, grade, lesson, measure, merge, new, open, power, reach, rules, run, search,
+    sheet, shrink, test, together,
+};
 use std::process::ExitCode;
 
-/// Simulate Raft clusters: replay recorded runs, find violated properties, export runs to other programs
+/// Simulate Raft clusters, test your own server, and check the logs of real ones
 #[derive(Parser)]
-#[command(name = "wavetank", version, after_help = AFTER, max_term_width = 100)]
+#[command(name = "wavetank", version)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
 }
 
-const AFTER: &str = "\
-Exit codes:
-  0    success: all properties held, or what you asked for was found or done
-  1    a property was violated, or nothing was found
-  2    wrong usage, or a file that can't be read or written
-  3    a limit such as --memory or --max was reached
-  130  stopped by Ctrl-C
-
-FILE can be `-` for standard input or output.
-
-`wavetank help TOPIC` prints a part of the manual: command-line, goals, states, lessons, teaching, formats, foreign-files,
-campaigns, experiments, write-your-own, go-lab or protocol.";
-
 #[derive(Subcommand)]
 enum Command {
     /// Replay a recording and report what happened
-    Run(run::Arguments),
-    /// Look for violated properties under random faults, one run per seed
-    Fuzz(fuzz::Arguments),
-    /// Add up the shards of a fuzzing campaign, and shrink what was found
-    Merge(merge::Arguments),
-    /// Compare settings over many runs: time to a new leader, time to commit, or availability
-    Measure(measure::Arguments),
+    Run(run::RunArgs),
+    /// Look for violations under random faults, one run per seed
+    Fuzz(fuzz::FuzzArgs),
+    /// Add up a fuzzing campaign's shards, and shrink its findings
+    Merge(merge::MergeArgs),
+    /// Compare settings by failover time, commit time or availability
+    Measure(measure::MeasureArgs),
     /// Find the shortest run that reaches a goal
-    Search(search::Arguments),
+    Search(search::SearchArgs),
     /// Find a run that leads to a state, or explain why none does
-    Reach(reach::Arguments),
-    /// Answer what exams ask about a state: who can win, which entries are safe, how logs are repaired
-    Sheet(sheet::Arguments),
-    /// Write a starter for a Raft server of your own, in Python or JavaScript
-    New(new::Arguments),
+    Reach(reach::ReachArgs),
+    /// Answer exam questions about logs: elections, safety, repairs
+    Sheet(sheet::SheetArgs),
+    /// Write starter code for a Raft server in Python or JavaScript
+    New(new::NewArgs),
     /// Test your own Raft server, in any language, against Figure 2
-    Test(test::Arguments),
+    Test(test::TestArgs),
     /// Reduce a recording to a small one with the same violation
-    Shrink(shrink::Arguments),
+    Shrink(shrink::ShrinkArgs),
     /// Export a recorded run for other programs
-    Export(export::Arguments),
+    Export(export::ExportArgs),
     /// Check whether a history of client operations is linearizable
-    CheckHistory(check_history::Arguments),
-    /// Read what real Raft systems wrote (OVSDB, etcd, NATS and others), tell what happened, and check it
-    Open(open::Arguments),
+    CheckHistory(check_history::CheckHistoryArgs),
+    /// Summarise and check the logs of etcd, OVSDB, NATS and others
+    Open(open::OpenArgs),
     /// Check, list and export lessons for the page
-    Lesson(lesson::Arguments),
+    Lesson(lesson::LessonArgs),
     /// Grade what learners have saved of a lesson
-    Grade(grade::Arguments),
+    Grade(grade::GradeArgs),
     /// List the rules that can be turned off
     Rules,
     /// Measure how soon random faults show that a rule is off
-    Power(power::Arguments),
+    Power(power::PowerArgs),
     /// Find violations that need several rules off
-    Together(together::Arguments),
-}
-
-/// The part of the manual that `wavetank help TOPIC` asks for. The help of commands is clap's.
-fn asked_topic() -> Option<&'static str> {
-    let words: Vec<_> = std::env::args_os().skip(1).collect();
-    let [help, topic] = &words[..] else { return None };
-    builtin::topic(topic.to_str()?).filter(|_| help == "help")
+    Together(together::TogetherArgs),
+    /// Print a completion script for a shell
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
 }
 
 fn main() -> ExitCode {
     interrupt::listen();
-    if let Some(topic) = asked_topic() {
-        return ExitCode::from(if output::report(topic).is_ok() { 0 } else { 2 });
+    // By itself, anstream colours a dumb terminal if CI or CLICOLOR is set.
+    if terminal::is_dumb() {
+        anstream::ColorChoice::Never.write_global();
     }
-    let cli = match Cli::try_parse() {
-        Ok(cli) => cli,
-        Err(why) => {
-            // A reader that is gone needs no help.
-            let _ = why.print();
-            return ExitCode::from(if why.use_stderr() { 2 } else { 0 });
+
+    match run_command_line() {
+        Ok(outcome) => ExitCode::from(outcome.code()),
+        Err(CliError::PipeClosed) => ExitCode::SUCCESS,
+        Err(CliError::Interrupted(message)) => {
+            complain(&message);
+            ExitCode::from(interrupt::CODE)
         }
-    };
-    let came_out = match cli.command {
+        Err(CliError::Message(message)) => {
+            complain(&message);
+            ExitCode::from(2)
+        }
+    }
+}
+
+fn run_command_line() -> CliResult {
+    let words: Vec<_> = std::env::args_os().skip(1).collect();
+    if let [first, topic] = &words[..]
+        && first == "help"
+        && let Some(page) = help::manual::render_topic(&topic.to_string_lossy())
+    {
+        return help::manual::print_paged(&page).map(|()| CliOutcome::Success);
+    }
+    if let Some(name @ ("serve" | "course")) = words.first().and_then(|word| word.to_str()) {
+        return Err(CliError::Message(format!(
+            "`{name}` belongs to the npm package, which contains the page. Use `npx wavetank {name}`."
+        )));
+    }
+
+    let matches = help::extend(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
+    match cli.command {
         Command::Run(arguments) => run::run(&arguments),
         Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
         Command::Merge(arguments) => merge::merge(&arguments),
         Command::Measure(arguments) => measure::measure(&arguments),
         Command::Search(arguments) => search::search_for(&arguments),
-        Command::Reach(arguments) => reach::reach(&arguments),
+        Command::Reach(arguments) => reach::reach(arguments),
         Command::Sheet(arguments) => sheet::sheet(&arguments),
         Command::New(arguments) => new::new(&arguments),
         Command::Test(arguments) => test::test(&arguments),
@@ -135,18 +133,11 @@ fn main() -> ExitCode {
         Command::Rules => rules::rules(),
         Command::Power(arguments) => power::power(&arguments),
         Command::Together(arguments) => together::together(&arguments),
-    };
-    match came_out {
-        Ok(end) => ExitCode::from(end.code()),
-        // Whoever reads has had enough: that is no mistake.
-        Err(Fail::Closed) => ExitCode::SUCCESS,
-        Err(Fail::Interrupted(sentence)) => {
-            output::complain(&sentence);
-            ExitCode::from(interrupt::CODE)
-        }
-        Err(Fail::Sentence(sentence)) => {
-            output::complain(&sentence);
-            ExitCode::from(2)
+        Command::Completions { shell } => {
+            // The generator panics if a write fails, so it gets a buffer instead of a pipe.
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Cli::command(), "wavetank", &mut script);
+            report(&String::from_utf8_lossy(&script)).map(|()| CliOutcome::Success)
         }
     }
 }

@@ -1,0 +1,240 @@
+//! Grades a whole class: files, folders and archives in, a row for each file out. The page, the command line and the npm package share it.
+
+mod address;
+mod archive;
+mod class_file;
+mod csv;
+mod gradebook;
+mod identity;
+#[cfg(feature = "npm")]
+mod js;
+mod platform;
+mod report;
+#[cfg(feature = "servers")]
+pub mod servers;
+mod table;
+mod walk;
+mod workbook;
+
+pub use archive::{ARCHIVE_MAX, is_zip};
+pub use class_file::ClassFile;
+pub use gradebook::{Gradebook, Mark};
+pub use platform::Platform;
+pub use report::{Report, ReportFormat};
+pub use table::SUMMARY_COLUMNS;
+pub use walk::FILES_MAX;
+pub use workbook::workbook;
+
+use crate::i18n::{Said, all, say};
+use crate::learn::grade::{Assignment, Grade, Item, Outcome};
+use crate::learn::lesson::parse_presented;
+use crate::learn::record::{RECORD_MAX, Seal};
+use crate::learn::saved::Saved;
+use address::Address;
+use identity::{FoundWork, Identity};
+use walk::{Totals, Walk};
+use wavetank_base::{collections, i18n};
+use wavetank_formats::import;
+use wavetank_learn::learn;
+
+/// The maximum length of [`Class::addresses`].
+const ADDRESSES_MAX: usize = 100;
+
+/// The result of grading one file.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Row {
+    /// The file's path, without the extension `.json`.
+    pub file: String,
+    /// The file's whole path, which may hold the student's ID on a platform.
+    whole_path: String,
+    /// The name or ID that the student has typed.
+    pub student: String,
+    /// The grade, if the file has work on this lesson.
+    pub grade: Option<Grade>,
+    /// Why the file has no grade, or other notes for the teacher.
+    pub notes: Vec<String>,
+    /// Whether the file is unrelated, such as a PDF: neither its content nor its extension suggests saved
+    /// progress.
+    pub is_stray: bool,
+    /// Whether the work matched the lesson only by its file name.
+    is_by_name: bool,
+}
+
+/// A lesson, and the files that have been graded against it.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Class {
+    /// The lesson.
+    pub assignment: Assignment,
+    /// A row for each file, in the order in which they were added.
+    pub rows: Vec<Row>,
+    /// How many files were left out because an operating system has made them.
+    pub system_files: usize,
+    /// The lesson's title.
+    pub title: String,
+    /// Where students have done a lesson with this file's name and these steps.
+    pub addresses: Vec<String>,
+    identity: Identity,
+    totals: Totals,
+}
+
+impl Class {
+    /// A class without files, for the lesson in the file of that name.
+    ///
+    /// # Errors
+    /// Why nothing can be graded against this lesson.
+    pub fn new(file: &str, text: &str) -> Result<Class, String> {
+        let (lesson, presentation) = parse_presented(text).map_err(|flaws| flaws[0].to_string())?;
+        if presentation.is_assignment {
+            return Err(say!("grade-students-copy").into());
+        }
+
+        let identity = Identity::of(file, text, &lesson, &presentation);
+        let title = lesson.title.clone();
+        let assignment = Assignment::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
+        let (rows, addresses, totals) = Default::default();
+        Ok(Class { assignment, rows, system_files: 0, title, addresses, identity, totals })
+    }
+
+    /// Says where students opened the lesson, such as `course/week2/quiz.md`. Work at other addresses then never counts.
+    pub fn set_address(&mut self, address: &str) {
+        self.identity.set_address(address);
+    }
+
+    /// Returns warnings about lines of the lesson that look like mistakes.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<String> {
+        self.assignment.presentation().doubtful_lines().iter().map(ToString::to_string).collect()
+    }
+
+    /// Grades a file of `size` bytes, or all files in it if its name ends in `.zip`. It is read only if it is within the limits.
+    ///
+    /// # Errors
+    /// When the class has too many files, or its archives hold too much.
+    pub fn add(
+        &mut self,
+        path: &str,
+        size: u64,
+        read: &dyn Fn() -> Result<Vec<u8>, Said>,
+    ) -> Result<(), Said> {
+        self.grade_all(|walk| walk.file(&class_file::SubmissionPath::default().join(path), size, read))
+    }
+
+    /// Grades the archive of the whole class. `progress` hears how many of its files are done, in percent.
+    ///
+    /// # Errors
+    /// When it can't be read, or is beyond the limits.
+    pub fn add_archive(&mut self, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
+        self.grade_all(|walk| walk.visit_sole_archive("", bytes, progress))
+    }
+
+    /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
+    /// within the limits. `progress` receives a percentage.
+    ///
+    /// # Errors
+    /// When the class exceeds the limits, or its only archive can't be read.
+    pub fn add_files(
+        &mut self,
+        files: &[ClassFile],
+        read: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
+        progress: &dyn Fn(usize),
+    ) -> Result<(), Said> {
+        self.grade_all(|walk| walk.visit_all(files, read, progress))
+    }
+
+    /// Returns the mark of each row, for a [`Gradebook`].
+    #[must_use]
+    pub fn marks(&self) -> Vec<Mark> {
+        self.rows
+            .iter()
+            .map(|row| Mark {
+                file: row.file.clone(),
+                whole_path: row.whole_path.clone(),
+                points: row.grade.as_ref().map(|grade| self.points(grade).0),
+            })
+            .collect()
+    }
+
+    /// Grades each file that `walk` finds.
+    fn grade_all(&mut self, walk: impl FnOnce(&mut Walk) -> Result<(), Said>) -> Result<(), Said> {
+        let mut rows = Vec::new();
+        let mut totals = self.totals;
+        let result = walk(&mut Walk {
+            totals: &mut totals,
+            take: &mut |path, bytes| {
+                let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
+                let lower = path.name.to_lowercase();
+                let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
+                let mut row = Row { file, whole_path: path.whole.clone(), is_stray, ..Row::default() };
+                let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
+                row.notes.extend(graded.err().map(String::from));
+                rows.push(row);
+            },
+        });
+        self.rows.append(&mut rows);
+
+        if self.addresses.len() > 1 {
+            for row in self.rows.iter_mut().filter(|row| row.is_by_name) {
+                let why = say!("grade-namesakes", names = all(self.addresses.iter().map(String::as_str)));
+                (row.grade, row.notes, row.is_by_name) = (None, vec![why.into()], false);
+            }
+        }
+        (self.totals, self.system_files) = (totals, totals.system_files);
+        result
+    }
+
+    fn grade(&mut self, bytes: &[u8], row: &mut Row) -> Result<(), Said> {
+        let text = import::text(bytes, RECORD_MAX)?;
+        row.is_stray &= !is_progress(&text);
+        let saved = Saved::parse(&text)?;
+        (row.student, row.is_stray) = (saved.student(), false);
+
+        for address in self.identity.addresses(&saved, &self.assignment) {
+            let is_new = !self.addresses.iter().any(|known| Address::of(known) == Address::of(address));
+            if is_new && self.addresses.len() < ADDRESSES_MAX {
+                self.addresses.push(address.into());
+            }
+        }
+
+        let FoundWork { progress, doubt, is_by_name } = self.identity.find(&saved, &self.assignment)?;
+        row.is_by_name = is_by_name;
+        let grade = self.assignment.grade(&progress);
+
+        let edited = match saved.seal(&text) {
+            Seal::Whole => None,
+            Seal::Changed => Some(say!("grade-edited")),
+            Seal::None => Some(say!("grade-no-digest")),
+        };
+        let tasks =
+            self.assignment.tasks().zip(&grade.tasks).filter_map(|(step, outcome)| note(step, outcome));
+        row.notes = doubt.into_iter().chain(edited).chain(tasks).map(String::from).collect();
+        row.grade = Some(grade);
+        Ok(())
+    }
+
+    /// Returns statistics for each question.
+    #[must_use]
+    pub fn items(&self) -> Vec<Item> {
+        self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
+    }
+}
+
+/// Whether a text, or its beginning, looks like a learner's progress.
+#[must_use]
+pub fn is_progress(text: &str) -> bool {
+    text.trim_start().starts_with('{') && (text.contains("\"lessons\":") || text.starts_with("{\"seal\""))
+}
+
+/// Explains why the student's run in a step earns no points. `None` if it reached the goal or is missing.
+fn note(step: usize, outcome: &Outcome) -> Option<Said> {
+    let (outcome, why) = match outcome {
+        Outcome::Reached | Outcome::Missing => return None,
+        Outcome::Elsewhere => ("elsewhere", ""),
+        Outcome::OtherRules => ("rules", ""),
+        Outcome::OtherTools => ("tools", ""),
+        Outcome::NotReached => ("missed", ""),
+        Outcome::Broken { why } => ("broken", why.as_str()),
+    };
+    Some(say!("grade-outcome", step = step + 1, outcome, why))
+}

@@ -1,0 +1,149 @@
+//! `wavetank grade`: grades the files that students have handed in for a lesson.
+
+use crate::builtin_lessons::lesson_text;
+use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
+use crate::input_file::InputFile;
+use crate::output_file::{OutputFile, print_beside};
+use crate::overwrite_check::check_outputs;
+use crate::terminal::{StyledText, complain};
+use clap::{Args, ValueEnum};
+use std::fs;
+use std::path::{Path, PathBuf};
+use wavetank::grading::{ARCHIVE_MAX, Class, ClassFile, FILES_MAX, Report, ReportFormat, workbook};
+use wavetank::i18n::say;
+
+#[derive(Args)]
+#[command(after_help = AFTER)]
+pub struct GradeArgs {
+    /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<InputFile>,
+    /// The lesson that was to be done: its file, or the name of a built-in one, such as votes
+    #[arg(long, value_name = "LESSON")]
+    assignment: InputFile,
+    /// Where students opened the lesson, such as course/week2/quiz.md [default: by its place below a course.md]
+    #[arg(long)]
+    address: Option<String>,
+    /// How to print the result
+    #[arg(long, value_enum, default_value = "table")]
+    format: GradeFormatArg,
+    /// Also write the grades as a workbook for Excel, such as grades.xlsx
+    #[arg(long, value_name = "FILE")]
+    xlsx: Option<OutputFile>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum GradeFormatArg {
+    /// A table for people, with statistics for each question
+    Table,
+    /// One line per file, for programs
+    Csv,
+    /// Everything as one line of JSON
+    Json,
+    /// What the gradebook of Canvas imports
+    Canvas,
+    /// What Moodle imports as a grading worksheet
+    Moodle,
+}
+
+impl From<GradeFormatArg> for ReportFormat {
+    fn from(format: GradeFormatArg) -> Self {
+        match format {
+            GradeFormatArg::Table => Self::Table,
+            GradeFormatArg::Csv => Self::Csv,
+            GradeFormatArg::Json => Self::Json,
+            GradeFormatArg::Canvas => Self::Canvas,
+            GradeFormatArg::Moodle => Self::Moodle,
+        }
+    }
+}
+
+const AFTER: &str = "\
+Right answers and reached goals are not read from the files: each run is replayed. Answers to predictions can't be \
+checked in this way; a file that was edited since it was saved is reported.";
+
+pub fn grade(arguments: &GradeArgs) -> CliResult {
+    let lesson = &arguments.assignment;
+    // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
+    let file = std::path::absolute(&**lesson).ok().filter(|file| file.is_file());
+    let class = Class::new(&file.as_deref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
+    let mut class = class.map_err(|why| file_error(lesson, why))?;
+    if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
+        class.set_address(&address);
+    }
+
+    let (inputs, files): (Vec<_>, Vec<_>) = list_files(&arguments.files)?.into_iter().unzip();
+    // A workbook in the class's folder is never graded, and may be the result of an earlier call.
+    let graded = inputs.iter().filter(|input| input.extension().is_none_or(|it| it != "xlsx"));
+    check_outputs(&arguments.xlsx, graded.chain(&arguments.files).chain([lesson]))?;
+
+    let read = |at: usize| {
+        inputs[at].read_bytes(ARCHIVE_MAX).map_err(|why| say!("grade-unreadable", why = why.to_string()))
+    };
+    class.add_files(&files, &read, &|_| ()).map_err(|why| CliError::Message(why.into()))?;
+
+    let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
+    let Report { text, warnings, is_complete, .. } = class.report(arguments.format.into(), &name);
+    warnings.iter().for_each(|warning| complain(warning));
+    let no_files =
+        || CliError::Message("no .json file is there. Name the folder with the learners' files.".into());
+    let text = text.ok_or_else(no_files)?;
+
+    if let Some(path) = &arguments.xlsx {
+        path.write_bytes(&workbook(&class.table()))?;
+    }
+    print_beside(&StyledText::plain(text), &arguments.xlsx)?;
+    Ok(if is_complete { CliOutcome::Success } else { CliOutcome::Negative })
+}
+
+/// Where `wavetank course` publishes a lesson, if it lies below a course's outline.
+fn address_in_course(file: &Path) -> Option<String> {
+    let folder = fs::canonicalize(file.parent()?).ok()?;
+    let course = folder.ancestors().find(|folder| folder.join("course.md").is_file())?;
+    let below = folder.strip_prefix(course).ok()?.join(file.file_name()?);
+    Some(format!("course/{}", below.to_string_lossy()))
+}
+
+/// Lists the files that the arguments name or contain, sorted by path.
+fn list_files(arguments: &[InputFile]) -> Result<Vec<(InputFile, ClassFile)>, CliError> {
+    let mut files = Vec::new();
+    for argument in arguments {
+        let mut paths = Vec::new();
+        walk(argument, &mut paths)?;
+        for path in paths {
+            let file = ClassFile {
+                argument: with_slashes(argument),
+                below: path
+                    .strip_prefix(&**argument)
+                    .ok()
+                    .map(with_slashes)
+                    .filter(|below| !below.is_empty()),
+                whole_path: with_slashes(&std::path::absolute(&path).map_err(|why| read_error(&path, &why))?),
+                size: fs::metadata(&path).map_or(0, |metadata| metadata.len()),
+            };
+            files.push((InputFile::new(path), file));
+        }
+    }
+    files.sort_by(|(one, _), (other, _)| Path::cmp(one, other));
+    Ok(files)
+}
+
+fn with_slashes(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
+fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
+    if !path.is_dir() {
+        files.push(path.into());
+        return Ok(());
+    }
+    for entry in fs::read_dir(path).map_err(|why| read_error(path, &why))? {
+        let below = entry.map_err(|why| read_error(path, &why))?.path();
+        if files.len() > FILES_MAX {
+            return Err(file_error(path, say!("grade-too-many", most = FILES_MAX)));
+        }
+        // A link to a folder may lead in a circle. It gets a row, as any file that can't be read.
+        if below.is_symlink() || below.ends_with(".git") { files.push(below) } else { walk(&below, files)? }
+    }
+    Ok(())
+}

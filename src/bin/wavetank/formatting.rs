@@ -1,0 +1,57 @@
+//! Formats counts, durations, tables, JSON and shell words for reports.
+
+use comfy_table::{CellAlignment, Row, Table, presets};
+use serde::Serialize;
+use std::time::Duration;
+
+/// Formats a number with its noun: `1 run`, `2 runs`.
+pub fn count(number: u64, what: &str) -> String {
+    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
+}
+
+/// Formats a duration in at most two units, such as `3 min 05 s`.
+pub fn lasting(time: Duration) -> String {
+    match time.as_secs() {
+        seconds @ 0..60 => format!("{seconds} s"),
+        seconds @ 60..3600 => format!("{} min {:02} s", seconds / 60, seconds % 60),
+        seconds => format!("{} h {:02} min", seconds / 3600, seconds / 60 % 60),
+    }
+}
+
+/// Serialises a result as one line of JSON.
+pub fn json_line(result: &impl Serialize) -> String {
+    serde_json::to_string(result).map_or_else(|why| why.to_string(), |line| line + "\n")
+}
+
+/// Quotes a word for the user's shell.
+pub fn quoted(word: &str) -> String {
+    if !cfg!(windows) {
+        // Only a NUL can't be quoted, and no argument contains one.
+        return shlex::try_quote(word).unwrap_or_default().into_owned();
+    }
+
+    // shlex knows only POSIX shells, and cmd.exe has no single quotes.
+    let is_plain = word.chars().all(|letter| letter.is_alphanumeric() || "-_./=:,+@\\".contains(letter));
+    if is_plain && !word.is_empty() { word.into() } else { format!("\"{word}\"") }
+}
+
+/// Formats rows as columns without borders. `right_aligned` lists columns, counted from 0.
+pub fn format_table(
+    rows: impl IntoIterator<Item: Into<Row>>,
+    right_aligned: impl IntoIterator<Item = usize>,
+) -> String {
+    let mut table = Table::new();
+    table.load_style(presets::NOTHING).add_rows(rows);
+    for column in table.column_iter_mut() {
+        column.set_padding((0, 2));
+    }
+    for index in right_aligned {
+        if let Some(column) = table.column_mut(index) {
+            column.set_cell_alignment(CellAlignment::Right);
+        }
+    }
+    table.trim_fmt() + "\n"
+}
+
+/// The number of columns at which help and the manual are wrapped.
+pub const HELP_WIDTH: usize = 80;
