@@ -2,7 +2,9 @@
 
 use crate::i18n::{Arg, Said, all, say};
 use crate::kv::{Command, Op};
-use crate::raft::{AppendOutcome, Body, Message, Payload, ReadMode, RoleName, SnapshotOutcome, Term};
+use crate::raft::{
+    AppendOutcome, Body, Message, Payload, ReadMode, ReportedTerm, RoleName, SnapshotOutcome, Term,
+};
 use crate::sim::options::Choice;
 use crate::sim::{Answer, Content, Fault, Outcome, Schedule, Server, World};
 use std::fmt::Display;
@@ -54,10 +56,13 @@ pub fn state_words(world: &World, server: &Server) -> Said {
     say!("panel-state-of", role, paused = server.paused)
 }
 
-/// An entry's term. No entry has term 0, which stands for an unknown one.
+/// Formats an entry's term, or `?` if a guest does not reveal it.
 #[must_use]
 pub fn entry_term_text(term: Term) -> String {
-    if term == Term(0) { "?".into() } else { term.to_string() }
+    match ReportedTerm::of(term) {
+        ReportedTerm::Known(term) => term.to_string(),
+        ReportedTerm::Unknown => "?".into(),
+    }
 }
 
 fn role_name(server: &Server) -> &'static str {

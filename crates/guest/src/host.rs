@@ -8,7 +8,7 @@ use crate::guest::{Guest, PRINTED_MAX, describe_error};
 use crate::guest_host::GuestHost;
 use crate::judge::{Context, Finding, judge};
 use crate::process::lock;
-use crate::raft::{self, Body, Durable, Index, Message, ServerId, Token, Write};
+use crate::raft::{self, Body, Durable, Index, Message, MessageProtocol, ServerId, Token, Write};
 use crate::script;
 use crate::seat::Seat;
 use crate::sim::guest::{Call, Report};
@@ -233,7 +233,9 @@ impl Host {
 
         // Unless it is late, a reply was sent in the event in which its request arrived.
         let request = request.as_ref().or(event.causes[0].and_then(|cause| self.requests.get(&cause)));
-        if let Some(request) = request.filter(|_| !message.is_request() && !message.is_unknown()) {
+        if let Some(request) =
+            request.filter(|_| !message.is_request() && message.protocol() == MessageProtocol::Raft)
+        {
             Arc::make_mut(&mut json)["request"] = Value::clone(request);
         }
         Some(Mail { message: message.clone(), json, earlier: None })

@@ -2,7 +2,7 @@
 //! simulator's.
 
 use crate::judge::Ledger;
-use crate::raft::{self, Durable, Index, ServerId, Timer, TimerRange};
+use crate::raft::{self, Durable, GuestTimer, Index, ServerId, Timer, TimerRange};
 use crate::sim::guest::Report;
 use crate::sim::within;
 use crate::step::{ELECTION, Effect, State, Step};
@@ -12,12 +12,12 @@ use std::collections::BTreeMap;
 /// How many timers of a server may run at once.
 const TIMERS_MAX: usize = 100;
 /// The world has only a few timers. This one stands for the earliest of those that the guest has named itself.
-const SHARED: Timer = Timer::Quorum;
+const SHARED: Timer = GuestTimer::Custom.to_timer();
 
 fn world_timer(name: &str) -> Timer {
     match name {
-        ELECTION => Timer::Election,
-        "heartbeat" => Timer::Heartbeat,
+        ELECTION => GuestTimer::Election.to_timer(),
+        "heartbeat" => GuestTimer::Heartbeat.to_timer(),
         _ => SHARED,
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::naming::Naming;
 use crate::raft::{
-    Body, Durable, HardState, Index, Log, Message, Payload, RoleName, ServerId, Suffix, Term, TimerRange,
+    Body, Durable, HardState, Index, Log, Message, MessageProtocol, Payload, RoleName, ServerId, Suffix,
+    Term, TimerRange,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -151,8 +152,11 @@ impl Step {
 
     /// The replies to the request of this step.
     pub fn replies(&self) -> impl Iterator<Item = &Mail> {
-        self.sent()
-            .filter(|mail| !mail.message.is_request() && !mail.message.is_unknown() && mail.earlier.is_none())
+        self.sent().filter(|mail| {
+            !mail.message.is_request()
+                && mail.message.protocol() == MessageProtocol::Raft
+                && mail.earlier.is_none()
+        })
     }
 
     /// Returns the name of the timer that fired, if that is the step's input.

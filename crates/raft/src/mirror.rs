@@ -70,13 +70,6 @@ impl Message {
             _ => MessageProtocol::Raft,
         }
     }
-
-    /// Whether only its sender's code knows its type.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_unknown(&self) -> bool {
-        self.protocol() == MessageProtocol::Unknown
-    }
 }
 
 /// The term of a log entry, which a guest may not reveal.

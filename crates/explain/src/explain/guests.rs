@@ -7,14 +7,13 @@ use super::kind::Kind;
 use super::phrases::noun;
 use super::words::entries;
 use crate::i18n::say;
-use crate::raft::{Index, RoleName, Timer};
-use crate::sim::{Action, Brief, Content, Event, What};
+use crate::raft::{Index, MessageProtocol, RoleName, Timer};
+use crate::sim::{Action, Brief, Content, Event, StepSource, What};
 
 /// Describes a guest's step, or the delivery of a guest's custom message. `None` for other events.
 pub(super) fn step(event: &Event) -> Option<Draft> {
-    let is_unknown =
-        matches!(&event.what, What::Delivered { content: Content::Raft(it), .. } if it.is_unknown());
-    (event.is_guest_step() || is_unknown).then(|| told(event)).flatten()
+    let is_unknown = matches!(&event.what, What::Delivered { content: Content::Raft(it), .. } if it.protocol() == MessageProtocol::Unknown);
+    (event.source() != StepSource::BuiltIn || is_unknown).then(|| told(event)).flatten()
 }
 
 #[cold]
@@ -41,7 +40,7 @@ fn told(event: &Event) -> Option<Draft> {
     };
 
     // A `Role` claim makes this a key event. The cause is inferred from the transitions of Figure 4.
-    let is_black_box = event.is_black_box_step();
+    let is_black_box = event.source() == StepSource::BlackBox;
     let because = match (role, role != before.role, term > before.term) {
         (RoleName::Follower, ..) if is_black_box => None,
         (RoleName::Candidate, _, true) => Some(Because::Timeout),

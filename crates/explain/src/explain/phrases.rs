@@ -5,7 +5,8 @@ use super::kind::Kind;
 use super::words::{command, entries, members, request, rules_off, span};
 use crate::i18n::{Arg, Said, all, say};
 use crate::raft::{
-    Body, Change, Configuration, Entries, Index, Message, ReadMode, Rules, ServerId, ServerSet, Timer,
+    Body, Change, Configuration, Entries, Index, Message, MessageProtocol, ReadMode, Rules, ServerId,
+    ServerSet, Timer,
 };
 use crate::sim::options::{Field, Row};
 use crate::sim::{Action, Content, Cuts, DropReason, Fault, Options, PacketName};
@@ -252,7 +253,7 @@ fn noun_of(message: &Message) -> Said {
         Body::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
         Body::TimeoutNow => ("timeoutNow", message.term),
         Body::ReadIndex { .. } => ("readIndex", message.term),
-        _ if message.is_unknown() => ("unknown", message.term),
+        _ if message.protocol() == MessageProtocol::Unknown => ("unknown", message.term),
         Body::ReadIndexReply { .. } => ("readIndexReply", message.term),
     };
     say!("deed-message", kind, term)

@@ -4,7 +4,7 @@
 use super::{Judge, last_entry};
 use crate::checks::{Check, Cost};
 use crate::i18n::all;
-use crate::raft::{AppendOutcome, Body, Entry, Index, Message, Payload, RoleName, ServerId};
+use crate::raft::{AppendOutcome, Body, Entry, Index, Message, MessageProtocol, Payload, RoleName, ServerId};
 use crate::script::{role, terms};
 use crate::step::{Input, State, common_prefix};
 use crate::words::{say, with_hint};
@@ -313,7 +313,7 @@ impl Judge<'_> {
 
             let sender = if is_earlier && mail.message.is_request() { before } else { after };
             let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
-            if *term != sender.term && !is_as_then && !mail.message.is_unknown() {
+            if *term != sender.term && !is_as_then && mail.message.protocol() == MessageProtocol::Raft {
                 let said = say!(
                     "verdict-sent-wrong-term",
                     server = self.me,

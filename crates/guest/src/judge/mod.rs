@@ -22,7 +22,7 @@ use crate::check::Violation;
 use crate::checks::{Check, Cost, Kind};
 use crate::i18n::{Arg, Said};
 use crate::naming::Naming;
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, MessageProtocol, ServerId, Term};
 use crate::step::{Input, OpenRequest, Step, Uses};
 use crate::words::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -208,7 +208,7 @@ impl Judge<'_> {
 
     /// Whether the input is a message of a custom type, which may have any effect.
     fn is_unknown_input(&self) -> bool {
-        self.step.received().is_some_and(crate::raft::Message::is_unknown)
+        self.step.received().is_some_and(|message| message.protocol() == MessageProtocol::Unknown)
     }
 }
 

@@ -5,7 +5,7 @@ use super::messages::{command_payload, empty_disk, unsigned};
 use crate::checks::{Check, Cost};
 use crate::i18n::Arg;
 use crate::judge::Finding;
-use crate::raft::{Entry, Index, Log, ServerId, Term};
+use crate::raft::{Entry, Index, Log, ReportedTerm, ServerId};
 use crate::words::concat_text;
 
 /// The first command that was applied at each index, and each server's progress in applying.
@@ -120,7 +120,10 @@ impl AppliedCommands {
                 self.advance(server, index - 1);
                 let log = &mut self.services[server.slot()].log;
                 log.truncate_after(Index(index - 1));
-                log.extend(&[Entry { term: Term(0), payload: command_payload(command) }]);
+                log.extend(&[Entry {
+                    term: ReportedTerm::Unknown.to_term(),
+                    payload: command_payload(command),
+                }]);
                 let earlier = if by == server { "it had".into() } else { concat_text!(by, " has") };
                 let sentence = concat_text!(
                     "State Machine Safety is violated. ",
@@ -143,8 +146,10 @@ impl AppliedCommands {
         let service = &mut self.services[server.slot()];
         (service.last, service.highest) = (index, service.highest.max(index));
         let new = self.first.get(service.log.last_index().0 as usize..index as usize).unwrap_or_default();
-        let entry =
-            |(command, _): &(Option<u64>, _)| Entry { term: Term(0), payload: command_payload(*command) };
+        let entry = |(command, _): &(Option<u64>, _)| Entry {
+            term: ReportedTerm::Unknown.to_term(),
+            payload: command_payload(*command),
+        };
         service.log.extend(&new.iter().map(entry).collect::<Vec<_>>());
     }
 }

@@ -3,7 +3,7 @@
 
 use super::kit::KitMessage;
 use super::messages::SentMessage;
-use crate::raft::{Message, ServerId, Term};
+use crate::raft::{Message, MessageProtocol, ServerId, Term};
 use crate::sim::{Action, Event, PacketName, What};
 use crate::step::Mail;
 use std::collections::{BTreeMap, HashMap};
@@ -59,7 +59,7 @@ impl OpenCalls {
                 self.messages.remove(&request)
             });
             let message = SentMessage::read(message, from, to, term, request.as_ref());
-            if message.mail.message.is_unknown() && !message.is_flagged {
+            if message.mail.message.protocol() == MessageProtocol::Unknown && !message.is_flagged {
                 self.unknown_method = Some(message.mail.kind().into());
             }
             self.messages.insert(id, message);

@@ -15,7 +15,7 @@ use crate::guest_host::GuestHost;
 use crate::i18n::Arg;
 use crate::judge::Finding;
 use crate::process::lock;
-use crate::raft::{self, Index, ServerId, Timer, TimerRange};
+use crate::raft::{self, GuestTimer, Index, ServerId, Timer, TimerRange};
 use crate::sim::guest::{Call, Report};
 use crate::sim::{Event, EventId, Setup, What};
 use crate::step::{Effect, Input, Step};
@@ -32,7 +32,7 @@ const WAKE_MIN_US: u64 = 8000;
 /// A server without timers is woken too, to learn of calls that have failed.
 const WAKE_MAX_US: u64 = 200_000;
 /// The world's timer that stands for all of a server's.
-const WAKE: Timer = Timer::Quorum;
+const WAKE: Timer = GuestTimer::Custom.to_timer();
 
 /// The Go solution under test, with the settings of its runs.
 #[derive(Clone, Copy)]

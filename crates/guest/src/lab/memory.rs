@@ -2,7 +2,7 @@
 
 use super::kit::MemoryChange;
 use super::messages::{empty_disk, read_entry, unsigned};
-use crate::raft::{Body, Durable, HardState, Index, Log, Message, RoleName, ServerId, Term};
+use crate::raft::{Body, Durable, HardState, Index, Log, Message, MessageProtocol, RoleName, ServerId, Term};
 use crate::step::State;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,7 +99,9 @@ impl Elections {
 
     /// Whether a server has started an election, even if it has not sent its requests yet.
     pub fn stands(server: ServerId, memory: &Memory, before: Term, received: Option<&Message>) -> bool {
-        let is_told = received.is_some_and(|message| message.term == memory.term() && !message.is_unknown());
+        let is_told = received.is_some_and(|message| {
+            message.term == memory.term() && message.protocol() == MessageProtocol::Raft
+        });
         memory.term() > before && !is_told && memory.vote() == Some(server)
     }
 }

@@ -11,7 +11,7 @@ use crate::raft::ServerId;
 use crate::recovery::SECOND_US;
 use crate::sim::chaos::{self, calm, meddle};
 use crate::sim::{
-    Action, Content, Link, Options, Packet, PacketName, Purpose, Seed, Setup, World, draw, within,
+    Action, Content, FaultChoice, Link, Options, Packet, PacketName, Seed, Setup, World, within,
 };
 use crate::timeline::{Recording, Stamp, Stamped, Start};
 
@@ -133,8 +133,7 @@ impl TickSampler {
 
 /// Returns a random number below `count` for the key `k`.
 fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
-    // A subject that no link has, so these are not the world's draws.
-    within(draw(seed, Purpose::Latency, 1 << 17, at_us, k), 0, count - 1)
+    within(FaultChoice::Actions.sample(seed, at_us, k), 0, count - 1)
 }
 
 /// Injects random commands and faults. It often deposes the leader, since a solution's own timeouts cause few

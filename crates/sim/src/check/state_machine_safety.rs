@@ -6,7 +6,7 @@ use super::past::Past;
 use super::step_view::Look;
 use super::violation::{self, same};
 use crate::i18n::say;
-use crate::raft::{Entry, Index, MAX_SERVERS, ServerId, Term};
+use crate::raft::{Entry, Index, MAX_SERVERS, ReportedTerm, ServerId};
 use crate::sim::{Digest, EventId};
 
 /// Remembers the first entry applied at each index, and a digest of each snapshot.
@@ -102,7 +102,7 @@ impl Applied {
         let finding = |sentence| Finding::new([*by, id], sentence).at(index).since([*event]);
 
         // Term 0 marks an entry of a black-box server, whose terms are unknown.
-        if one == Term(0) {
+        if ReportedTerm::of(one) == ReportedTerm::Unknown {
             return finding(say!(
                 "property-applied-other-command",
                 index,

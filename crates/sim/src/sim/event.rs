@@ -90,20 +90,6 @@ impl Event {
         };
     }
 
-    /// Whether a [black box](super::World::is_black_box) takes this step.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_black_box_step(&self) -> bool {
-        self.source() == StepSource::BlackBox
-    }
-
-    /// Whether a guest takes this step. Such an event names the write 0, which no node of ours asks for.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_guest_step(&self) -> bool {
-        self.source() != StepSource::BuiltIn
-    }
-
     /// Creates an event that has no effects yet.
     #[inline]
     pub(super) fn new(

@@ -4,7 +4,7 @@
 use super::Diagram;
 use super::lines::{End, MessageKind};
 use crate::raft::Timer;
-use crate::sim::{DropReason, Event, What};
+use crate::sim::{DropReason, Event, StepSource, What};
 
 /// The fewest consecutive idle events worth folding: more than one round of heartbeats among five servers.
 pub const BAND_MIN: usize = 12;
@@ -77,6 +77,6 @@ fn changes_nothing(event: &Event) -> bool {
         What::Ticked { .. } => event.sent.is_empty(),
         _ => false,
     };
-    let writes = event.wrote.is_some() && !event.is_guest_step();
+    let writes = event.wrote.is_some() && event.source() == StepSource::BuiltIn;
     kind && unchanged && event.finished.is_none() && !writes && event.waiting == 0
 }
