@@ -2,7 +2,7 @@
 //! page.
 
 use crate::checks::{Check, Kind};
-use crate::explain::phrase;
+use crate::explain::action_message;
 use crate::guest_host::GuestHost;
 use crate::i18n::{Arg, DefaultNames, NameStyle, all};
 use crate::judge::Finding;
@@ -228,7 +228,7 @@ fn describe_action(action: &Action) -> Arg {
             let groups = all(groups.iter().map(|group| in_braces(group.iter().map(Arg::from))));
             say!("deed-partition", by = "ask", groups).into()
         }
-        action => phrase(action).into(),
+        action => action_message(action).into(),
     }
 }
 

@@ -181,7 +181,7 @@ fn search(request: &Wanted, report: &dyn Fn(News)) -> Result<News, String> {
         Some(why) => News::NotFound(format!(
             "{} {}",
             say!("panel-state-reasons"),
-            pattern.with_labels(&why.to_string())
+            pattern.describe_objection(why)
         )),
         None => search_for(
             &Wanted { from: request.from.clone(), ..Wanted::exactly(&state, text)? },

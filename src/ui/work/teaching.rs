@@ -15,7 +15,7 @@ use web_sys::File;
 pub fn sheet(state: &str) -> Result<News, String> {
     let pattern = Pattern::parse_lenient(state)?;
     let sheet = AnswerSheet::of(&pattern);
-    let steps = sheet.steps.iter().map(|step| pattern.with_labels(step)).collect();
+    let steps = sheet.labelled_steps();
     let rows = sheet.sections().map(|section| [vec![section.question.into()], section.answers].concat());
     Ok(News::Table(rows.into(), [vec![sheet.assumptions().into()], steps].concat()))
 }

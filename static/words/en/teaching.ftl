@@ -46,7 +46,7 @@ sheet-entry = Term { $term }, { $entries }, on { $servers }: { $fate ->
 }
 sheet-no-entries = There are no entries.
 sheet-no-such-log = There is no answer, since no server can be in this state.
-sheet-no-leader = There is no leader to repair the logs. Mark one, as in S1:L.
+sheet-no-leader = There is no leader to repair the logs. Mark one, as in { $server }:L.
 sheet-repairs = { $leader } has just been elected, and goes back one entry at a time. Each request is given as prevLogIndex/prevLogTerm.
 sheet-repair = { $follower } { $rejections ->
     [0] {""}

@@ -40,7 +40,7 @@ sheet-entry = 任期 { $term } 的{ $entries }，位于 { $servers }：{ $fate -
 }
 sheet-no-entries = 没有条目。
 sheet-no-such-log = 没有答案，因为服务器不可能处于这种状态。
-sheet-no-leader = 没有领导者来修复日志。请标出一个，例如 S1:L。
+sheet-no-leader = 没有领导者来修复日志。请标出一个，例如 { $server }:L。
 sheet-repairs = { $leader } 刚刚当选，每次回退一个条目。每个请求写作 prevLogIndex/prevLogTerm。
 sheet-repair = { $follower } { $rejections ->
     [0] {""}

@@ -47,7 +47,7 @@ pub use filter::Filter;
 pub use guards::{because, decided_by, decides, reason};
 pub use kind::Kind;
 pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routine, matters};
-pub use phrases::{option_value, phrase};
+pub use phrases::{action_message, option_value, phrase};
 pub use scene::Scene;
 pub use sentence::{About, Sentence, sentence};
 pub use situation::{Situation, situation};

@@ -30,7 +30,14 @@ pub(super) type By = &'static str;
 /// Returns an action in the imperative: "crash S1".
 #[must_use]
 pub fn phrase(action: &Action) -> String {
-    deed(action, "ask").into()
+    action_message(action).into()
+}
+
+/// Like [`phrase`], but not formatted yet, so that the caller can choose how servers are named.
+#[doc(hidden)]
+#[must_use]
+pub fn action_message(action: &Action) -> Said {
+    deed(action, "ask")
 }
 
 /// Returns an action's phrase: "S1 crashes". It names no actor, since users, lessons and recordings all act.

@@ -14,15 +14,15 @@ pub use elections::Candidacy;
 pub use entries::EntryOutlook;
 pub use repair::{Repair, Request};
 
-use crate::i18n::{Said, say};
+use crate::i18n::{DefaultNames, NameStyle, Said, say};
 use crate::raft::Rules;
 use crate::search::breadth_first::{Search, search};
 use crate::search::replay::fresh;
 use crate::search::step::{Gesture, Grain};
-use crate::sim::notation::{Pattern, Shorthand};
+use crate::sim::notation::{Objection, Pattern, Shorthand};
 use reachability::{Answer, answer};
 use serde::Serialize;
-use state_goal::{arrive, search_for};
+use state_goal::{arrive, crashed, search_for};
 
 /// The limit of states for the search that is tried if no run can be constructed. It takes a few seconds.
 const STATES_MAX: u64 = 200_000;
@@ -51,6 +51,11 @@ pub struct AnswerSheet {
     pub names: Vec<String>,
     #[serde(skip)]
     pattern: Pattern,
+    /// The steps and objections before formatting, so that they can be shown with the typed names too.
+    #[serde(skip)]
+    unformatted_steps: Vec<Said>,
+    #[serde(skip)]
+    unformatted_objections: Vec<Objection>,
 }
 
 /// A question of the sheet, and its answer in sentences.
@@ -82,7 +87,7 @@ impl AnswerSheet {
         let is_well_formed = pattern.is_well_formed();
         AnswerSheet {
             can_occur: if objections.is_empty() { steps.as_ref().map(|_| true) } else { Some(false) },
-            steps: steps.unwrap_or_default(),
+            steps: format_steps(steps.as_deref().unwrap_or_default(), &DefaultNames),
             objections: objections.iter().map(ToString::to_string).collect(),
             choices: choices.into_iter().map(String::from).collect(),
             entries: if is_well_formed { entries::all(pattern) } else { Vec::new() },
@@ -90,7 +95,15 @@ impl AnswerSheet {
             elections: elections::all(pattern),
             names: pattern.servers.iter().map(|server| server.label().into()).collect(),
             pattern: pattern.clone(),
+            unformatted_steps: steps.unwrap_or_default(),
+            unformatted_objections: objections,
         }
+    }
+
+    /// Returns the steps of the run, with the server names that were typed.
+    #[must_use]
+    pub fn labelled_steps(&self) -> Vec<String> {
+        format_steps(&self.unformatted_steps, &self.pattern)
     }
 
     /// Returns the four questions with their answers, using the user's names for the servers. The run's steps
@@ -98,7 +111,7 @@ impl AnswerSheet {
     #[must_use]
     pub fn sections(&self) -> [Section; 4] {
         let verdict = say!("sheet-occurs", verdict = verdict(self.can_occur), steps = self.steps.len());
-        let reasons = self.objections.iter().map(|reason| self.pattern.with_labels(reason));
+        let reasons = self.unformatted_objections.iter().map(|reason| self.pattern.describe_objection(reason));
         let occurs = [verdict.into()].into_iter().chain(reasons).chain(self.choices.clone()).collect();
 
         let section = |question: &str, answers: Vec<Said>| {
@@ -106,7 +119,7 @@ impl AnswerSheet {
                 if self.pattern.is_well_formed() { answers } else { vec![say!("sheet-no-such-log")] };
             Section {
                 question: say!("sheet-question", question),
-                answers: answers.iter().map(|answer| self.pattern.with_labels(&answer.to_string())).collect(),
+                answers: answers.iter().map(|answer| answer.format_with(&self.pattern)).collect(),
             }
         };
 
@@ -136,10 +149,14 @@ fn searched(state: &[Shorthand], states_max: u64) -> Option<Vec<Gesture>> {
 }
 
 /// Describes each step. Returns `None` if the steps do not replay in the simulator.
-fn in_words(state: &[Shorthand], steps: &[Gesture]) -> Option<Vec<String>> {
+fn in_words(state: &[Shorthand], steps: &[Gesture]) -> Option<Vec<Said>> {
     let start = fresh(state.len() as u8, Rules::ALL_ON).ok()?;
-    let mut words = Vec::new();
-    let say = |_: &_, step: &str| words.push(format!("{step}{}", say!("full-stop")));
-    arrive(start, state, Grain::Gesture, steps, say).ok()?;
-    Some(words)
+    arrive(start, state, Grain::Gesture, steps, |_, _| {}).ok()?;
+
+    let crashes = crashed(state).map(|server| say!("goal-step-crash", server));
+    Some(steps.iter().map(Gesture::said).chain(crashes).collect())
+}
+
+fn format_steps(steps: &[Said], names: &dyn NameStyle) -> Vec<String> {
+    steps.iter().map(|step| format!("{}{}", step.format_with(names), say!("full-stop"))).collect()
 }

@@ -50,7 +50,7 @@ pub fn answer(pattern: &Pattern) -> Answer {
     let written = state.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
     choices.extend(is_chosen.then(|| say!("state-chosen", state = written)));
     choices.extend(against.map(|why| {
-        let why = pattern.with_labels(&why.to_string());
+        let why = pattern.describe_objection(&why);
         say!("state-part", servers = state.len(), typed = pattern.servers.len(), why)
     }));
 

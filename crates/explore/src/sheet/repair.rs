@@ -133,7 +133,7 @@ impl Request {
 }
 
 pub(super) fn said(repairs: &[Repair]) -> Vec<Said> {
-    let Some(first) = repairs.first() else { return vec![say!("sheet-no-leader")] };
+    let Some(first) = repairs.first() else { return vec![say!("sheet-no-leader", server = "S1")] };
     [say!("sheet-repairs", leader = first.leader)]
         .into_iter()
         .chain(repairs.iter().map(Repair::said))
