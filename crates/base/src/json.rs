@@ -26,55 +26,6 @@ pub fn read<T: DeserializeOwned>(value: &Value) -> Result<T, Error> {
     serde_json::from_str(&serde_json::to_string(value)?)
 }
 
-/// Indents JSON, with one value per line. `compact` must have no white space between values.
-pub fn laid_out(compact: &str) -> String {
-    let mut text = String::with_capacity(compact.len() * 2);
-    let mut depth = 0;
-    let mut rest = compact.chars().peekable();
-    while let Some(letter) = rest.next() {
-        match letter {
-            '}' | ']' => {
-                depth -= 1;
-                new_line(&mut text, depth);
-                text.push(letter);
-            }
-            '{' | '[' => {
-                text.push(letter);
-                match rest.next_if(|next| matches!(next, '}' | ']')) {
-                    Some(end) => text.push(end),
-                    None => {
-                        depth += 1;
-                        new_line(&mut text, depth);
-                    }
-                }
-            }
-            ',' => {
-                text.push(letter);
-                new_line(&mut text, depth);
-            }
-            ':' => text.push_str(": "),
-            '"' => {
-                text.push(letter);
-                while let Some(letter) = rest.next() {
-                    text.push(letter);
-                    match letter {
-                        '\\' => text.extend(rest.next()),
-                        '"' => break,
-                        _ => {}
-                    }
-                }
-            }
-            _ => text.push(letter),
-        }
-    }
-    text
-}
-
-fn new_line(text: &mut String, depth: usize) {
-    text.push('\n');
-    (0..depth).for_each(|_| text.push_str("  "));
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -103,11 +54,6 @@ mod tests {
     }
 
     proptest! {
-        #[test]
-        fn a_value_is_laid_out_as_the_library_does_it(value in values()) {
-            prop_assert_eq!(laid_out(&value.to_string()), serde_json::to_string_pretty(&value).unwrap());
-        }
-
         #[test]
         fn a_value_is_read_as_it_was_written(value in values()) {
             prop_assert_eq!(&value_of(&value).unwrap(), &value);

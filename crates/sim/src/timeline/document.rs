@@ -286,7 +286,7 @@ impl Document {
     /// The document as readable JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
-        json::laid_out(&serde_json::to_string(self).expect("a document is plain data"))
+        serde_json::to_string_pretty(self).expect("a document is plain data")
     }
 
     /// Validates the version, the tree of branches and each recording.

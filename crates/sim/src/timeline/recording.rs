@@ -198,7 +198,7 @@ impl Recording {
     /// The recording as readable JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
-        json::laid_out(&serde_json::to_string(self).expect("a recording is plain data"))
+        serde_json::to_string_pretty(self).expect("a recording is plain data")
     }
 
     /// Validates the versions, the setup, the order of the actions and the length.
