@@ -9,6 +9,8 @@ use crate::raft::{Index, RoleName, Term};
 #[derive(Clone, Copy, Default)]
 pub(super) struct ServerFacts {
     role: Option<RoleName>,
+    /// The role in a name such as `Follower 1`. It counts only if no role is stated.
+    role_in_name: Option<RoleName>,
     /// Whether the text gave different roles, as in "follower of the leader".
     has_conflicting_roles: bool,
     /// A crash overrides any role: a "crashed leader" does not lead.
@@ -106,6 +108,11 @@ fn read_signed(token: &str) -> Option<i64> {
 }
 
 impl ServerFacts {
+    /// Marks the role that was read so far as a part of the server's name.
+    pub(super) fn end_name(&mut self) {
+        self.role_in_name = self.role.take();
+    }
+
     /// Parses each part of a comma-separated list. Parts with unknown words go to `ignored`.
     pub(super) fn read_list(&mut self, list: &str, ignored: &mut Vec<String>) {
         for part in list.split([',', ';']).map(str::trim).filter(|part| !part.is_empty()) {
@@ -149,7 +156,7 @@ impl ServerFacts {
         if self.has_conflicting_roles {
             return Err(say!("error-state-two-roles", server = pattern.label()));
         }
-        pattern.role = if self.is_crashed { None } else { self.role.or(pattern.role) };
+        pattern.role = if self.is_crashed { None } else { self.role.or(self.role_in_name).or(pattern.role) };
 
         if let Some(term) = self.term {
             let term = u64::try_from(term)

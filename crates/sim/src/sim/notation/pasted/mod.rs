@@ -169,6 +169,11 @@ mod tests {
     }
 
     #[test]
+    fn a_stated_role_overrides_the_one_in_a_name() {
+        assert_eq!(first_server("Follower 1 (candidate, term 3): 1 2\nFollower 2: 1"), "S1:C3 12");
+    }
+
+    #[test]
     fn two_different_roles_are_refused() {
         for row in [
             "S2 (term 2, follower of the leader): 1 2",

@@ -83,6 +83,8 @@ fn split_name(text: &str, is_shared: bool, ignored: &mut Vec<String>) -> ServerR
     }
 
     facts = facts::role(first).and_then(|_| facts.with(first)).unwrap_or(facts);
+    facts.end_name();
+
     let (head, log) = head_end(rest).map_or(("", rest), |at| (&rest[..at], &rest[at + 1..]));
     facts.read_list(&head.replace(['(', ')', '[', ']'], ","), ignored);
     let has_colon = rest[head.len()..].starts_with(':');
