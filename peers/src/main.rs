@@ -3,7 +3,7 @@
 mod differential;
 mod histories;
 mod search;
-mod second;
+mod search_cross_check;
 mod simulation;
 mod statistics;
 mod throughput;
@@ -45,8 +45,8 @@ fn main() -> ExitCode {
             }
         }
         (Some("figure2"), Ok(steps)) => {
-            let steps = steps.map_or(second::STEPS[1], |steps| u32::try_from(steps).unwrap_or(u32::MAX));
-            if !second::run(steps) {
+            let steps = steps.map_or(search_cross_check::STEPS[1], |steps| u32::try_from(steps).unwrap_or(u32::MAX));
+            if !search_cross_check::run(steps) {
                 return ExitCode::FAILURE;
             }
         }

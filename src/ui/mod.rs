@@ -29,10 +29,7 @@ mod picture;
 mod pieces;
 mod runs;
 mod screens;
-pub(crate) mod setup;
 mod state;
-pub(crate) mod store;
-pub(crate) mod tank;
 mod words;
 mod work;
 

@@ -321,6 +321,3 @@ pub fn assert_all_committed(run: &Run, index: u64) {
 pub fn term(run: &Run, n: u8) -> Term {
     server(run, n).node.term()
 }
-
-#[allow(unused_imports)]
-pub use {broken_rule_replays as kill, golden_fault_runs as golden_storms};

@@ -7,7 +7,7 @@
 //! `WAVETANK_GOLDEN=write cargo test --test locale digests::`.
 
 use crate::common::digests as storms;
-use crate::common::golden_storms as golden;
+use crate::common::golden_fault_runs as golden;
 
 use std::fs;
 use std::time::Instant;

@@ -1,18 +1,18 @@
 //! The search gives the answers of a program that shares with it only the specification: the package `figure2`.
 //!
-//! `cargo xtask test --long` compares all rules of Figure 2 and all pairs of them, and further (peers/src/second).
+//! `cargo xtask test --long` compares all rules of Figure 2 and all pairs of them, and further (peers/src/search_cross_check).
 
-#[path = "../../peers/src/second/beside.rs"]
-mod beside;
+#[path = "../../peers/src/search_cross_check/both_searches.rs"]
+mod both_searches;
 
-use beside::{Answer, PROPERTIES, Question, ours, rules, theirs};
+use both_searches::{PROPERTIES, ViolationDepths, ViolationQuery, ours, rules, theirs};
 use wavetank::check::Property;
 use wavetank::explore::together::{Fact, rows};
 use wavetank::explore::{Bounds, Grain};
 use wavetank::raft::Rule;
 
-fn both(off: &[Rule], bounds: Bounds, steps_max: u32) -> (Answer, Answer) {
-    let question = Question { off: off.to_vec(), bounds, steps_max, bytes_max: 1 << 30, threads: 1 };
+fn both(off: &[Rule], bounds: Bounds, steps_max: u32) -> (ViolationDepths, ViolationDepths) {
+    let question = ViolationQuery { off: off.to_vec(), bounds, steps_max, bytes_max: 1 << 30, threads: 1 };
     let ((ours, our_runs), (theirs, their_runs)) = (ours(&question), theirs(&question));
     // Each run that was found is as long as its answer says.
     for (place, (property, other)) in PROPERTIES.into_iter().enumerate() {

@@ -7,7 +7,7 @@ use std::path::Path;
 /// The path of a module or an item. It starts with the crate: the name of its folder in `crates/`, or `wavetank`.
 pub type Module = Vec<String>;
 
-/// The module that a file is: `crates/sim/src/kv/mod.rs` is `sim::kv`, and `src/ui/tank.rs` is `wavetank::ui::tank`.
+/// The module that a file is: `crates/sim/src/kv/mod.rs` is `sim::kv`, and `src/ui/state/tank.rs` is `wavetank::ui::tank`.
 pub fn module_of(path: &Path) -> Module {
     let parts: Vec<String> =
         path.with_extension("").iter().map(|part| part.to_string_lossy().into()).collect();

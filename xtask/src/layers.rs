@@ -13,7 +13,7 @@ const LAYERS: [(&str, &str); 6] = [
     ("explain", "layout explain questions"),
     ("formats", "import export"),
     ("learn", "console learn"),
-    (PAGE, "store browser words setup tank runs work pieces acts picture panels export screens page"),
+    (PAGE, "browser labels state runs jobs widgets commands picture panels export screens page"),
 ];
 
 const PAGE: &str = "wavetank::ui";
@@ -130,31 +130,34 @@ mod tests {
     #[test]
     fn the_page_has_layers_of_its_own() {
         let cases = [
-            ("src/ui/panels/feed.rs", "use crate::ui::{tank::Tank, pieces::context, words};", 0),
+            ("src/ui/panels/feed.rs", "use crate::ui::{state::RunStore, widgets::menu, labels};", 0),
             ("src/ui/panels/feed/view.rs", "use super::super::members::Members;", 0),
-            ("src/ui/tank/moments.rs", "use crate::ui::runs::kept;", 1),
+            ("src/ui/state/hooks.rs", "use crate::ui::runs::saved_runs;", 1),
             ("src/ui/browser/pack.rs", "use super::super::export::file;", 1),
-            ("src/ui/picture/stage/view.rs", "use crate::ui::{panels::members, tank::Tank};", 1),
-            ("src/ui/tank.rs", "use super::{browser::prefs, pieces};", 1),
-            ("src/ui/panels/feed.rs", "use crate::ui::Tank;", 1),
-            ("src/ui/attic.rs", "use crate::ui::tank::Tank;", 1),
-            ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::tank;", 0),
+            ("src/ui/picture/stage/view.rs", "use crate::ui::{panels::members, state::RunStore};", 1),
+            ("src/ui/state/mod.rs", "use super::{browser::dom, widgets};", 1),
+            ("src/ui/panels/feed.rs", "use crate::ui::RunStore;", 1),
+            ("src/ui/attic.rs", "use crate::ui::state::RunStore;", 1),
+            ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::state;", 0),
         ];
         for (path, source, expected) in cases {
             let breaches = said(path, source);
             assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
         }
-        let source = "use crate::ui::runs::kept;";
-        assert_eq!(said("src/ui/tank.rs", source), ["`tank` imports from `runs`, which is not below it."]);
+        let source = "use crate::ui::runs::saved_runs;";
+        assert_eq!(
+            said("src/ui/state/mod.rs", source),
+            ["`state` imports from `runs`, which is not below it."]
+        );
     }
 
     #[test]
     fn a_breach_says_what_is_wrong() {
         assert_eq!(
-            said("src/ui/tank.rs", "use crate::ui::{runs, Tank};"),
+            said("src/ui/state/mod.rs", "use crate::ui::{runs, RunStore};"),
             [
-                "`tank` imports from `runs`, which is not below it.",
-                "`tank` names `wavetank::ui::Tank`: name it by its layer.",
+                "`state` imports from `runs`, which is not below it.",
+                "`state` names `wavetank::ui::RunStore`: name it by its layer.",
             ]
         );
     }

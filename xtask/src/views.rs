@@ -45,7 +45,7 @@ fn lines(source: &str, is_it: fn(&[Token]) -> bool) -> Vec<u32> {
 fn is_look(from: &[Token]) -> bool {
     let start = start(from);
     HOLDERS.contains(&start[0])
-        || matches!(start, ["tank", ".", "with" | "with_shown" | "look"] | [".", "run" | "world", "("])
+        || matches!(start, [".", "with_run" | "with_shown" | "with_timeline" | "run" | "world", "("])
 }
 
 /// Whether these tokens begin with markup, or name Yew.
@@ -73,13 +73,13 @@ mod tests {
         let cases = [
             ("use crate::timeline::{Run, Target};", true),
             ("fn span(world: &World) {}", true),
-            ("tank.with(|it| it.events().len())", true),
-            ("self.tank.look(|it| it.known_us())", true),
+            ("run_store.with_run(|it| it.events().len())", true),
+            ("self.run_store.with_timeline(|it| it.known_us())", true),
             ("other.with(|it| it.world().now_us())", true),
             ("use crate::timeline::{Tape, Target};", false),
             ("Places { known, ..run.places }", false),
             ("easel.look(|board| board.cursor)", false),
-            ("tank.select(None); // Not the Run.", false),
+            ("run_store.select(None); // Not the Run.", false),
         ];
         for (source, found) in cases {
             assert_eq!(lines(source, is_look).contains(&1), found, "{source}");

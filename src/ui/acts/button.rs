@@ -4,7 +4,7 @@ use super::{Do, Does, Look, On, Place, Scene, at};
 use crate::i18n::Said;
 use crate::sim::Action;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::context::{use_page, use_tank, use_view_of};
+use crate::ui::state::context::{use_page, use_tank, use_view_of};
 use crate::ui::words::sentence;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::{Do, Does, Place, ROW, Scene, Text};
 use crate::i18n::{all, say};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
-use crate::ui::pieces::page_state::Change;
+use crate::ui::state::page_state::Change;
 use crate::ui::words::schedule_text;
 
 const CLUSTER: Do = Do { place: Place::Cluster, ..ROW };

@@ -5,7 +5,7 @@ use super::offered::allow;
 use crate::console::{Line, Shell};
 use crate::i18n::say;
 use crate::sim::{Action, EventId, Refusal};
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::tank::{Tank, Tone};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
 #[must_use]

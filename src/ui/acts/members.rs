@@ -4,8 +4,8 @@ use super::{Do, Does, Kind, On, Place, ROW, Scene, Text};
 use crate::i18n::{Arg, Said, say};
 use crate::raft::{Change, ServerId};
 use crate::sim::{Action, Refusal, World};
-use crate::ui::tank::place::in_sight;
-use crate::ui::tank::{Selected, Tone};
+use crate::ui::state::tank::place::in_sight;
+use crate::ui::state::tank::{Selected, Tone};
 use crate::ui::words::sentence;
 
 const MEMBERSHIP: Do = Do { on: Kind::Server, place: Place::Membership, class: "small", ..ROW };

@@ -4,7 +4,7 @@ use super::{Do, Does, Kind, On, Place, ROW, Scene, Text, shortcut};
 use crate::i18n::{Arg, say};
 use crate::raft::ServerId;
 use crate::sim::{Action, Endpoint, PacketName, World};
-use crate::ui::tank::{Selected, Tone};
+use crate::ui::state::tank::{Selected, Tone};
 
 const MESSAGE: Do = Do { on: Kind::Message, place: Place::Message, ..ROW };
 const WAY: Do = Do { on: Kind::Way, place: Place::Way, class: "small", ..ROW };

@@ -30,8 +30,8 @@ use crate::i18n::{Said, all as list, say};
 use crate::learn::lesson::TOOLS;
 use crate::raft::ServerId;
 use crate::sim::{Action, PacketName, World};
-use crate::ui::pieces::page::Page;
-use crate::ui::tank::{Selected, Tank, Tone};
+use crate::ui::state::page::Page;
+use crate::ui::state::tank::{Selected, Tank, Tone};
 use crate::ui::words::{clip, sentence};
 use offered::is_offered;
 

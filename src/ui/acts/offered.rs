@@ -3,7 +3,7 @@
 use crate::i18n::say;
 use crate::learn::lesson::Task;
 use crate::sim::{Action, Refusal};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::rc::Rc;
 
 /// The commands and actions that a step of a lesson allows.

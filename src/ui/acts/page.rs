@@ -7,10 +7,10 @@ use crate::questions::latest;
 use crate::sim::{EventId, Setup};
 use crate::timeline::Start;
 use crate::ui::browser::{files, language};
-use crate::ui::pieces::page_state::{Arrangement, Change, Layout, Open};
 use crate::ui::runs::begin;
+use crate::ui::state::page_state::{Arrangement, Change, Layout, Open};
 use crate::ui::state::sidebar_tab::SidebarTab;
-use crate::ui::tank::Selected;
+use crate::ui::state::tank::Selected;
 use wasm_bindgen_futures::spawn_local;
 
 const HEADER: Do = Do { place: Place::Header, ..ROW };

@@ -6,7 +6,7 @@ use crate::explain::{Scene, sentence};
 use crate::i18n::say;
 use crate::raft::{ReadMode, ServerId};
 use crate::sim::Action;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::tank::{Tank, Tone};
 use crate::ui::words;
 
 /// Returns the default request for an empty field: writes to x, y and z in turn, with increasing values.

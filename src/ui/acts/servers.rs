@@ -7,7 +7,7 @@ use crate::kv::{Command, Op};
 use crate::layout::tape::sides;
 use crate::raft::{Index, Payload, ServerId, ServerSet, Timer, TimerRange};
 use crate::sim::{Action, Server, World};
-use crate::ui::tank::Selected;
+use crate::ui::state::tank::Selected;
 
 /// How long a write takes on a slow disk.
 const SLOW: TimerRange = TimerRange { min_us: 100_000, max_us: 200_000 };

@@ -3,7 +3,7 @@
 use super::{Do, Does, Place, ROW, Text, shortcut};
 use crate::i18n::say;
 use crate::timeline::{Landmark, Timeline};
-use crate::ui::pieces::page_state::Layout;
+use crate::ui::state::page_state::Layout;
 
 /// The factor by which a shortcut changes the speed.
 const FASTER: f64 = 1.3;

@@ -6,7 +6,7 @@ use crate::export::Form as Text;
 use crate::i18n::{Said, say};
 use crate::ui::pieces::fields::bind;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -22,7 +22,7 @@ use crate::i18n::{Arg, all, say};
 use crate::timeline::Recording;
 use crate::ui::browser::files;
 use crate::ui::picture::diagram;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::work::write::Order;
 use choice::{Choice, Colours, Form, What};
 use picture::{Look, Picture};

@@ -3,7 +3,7 @@
 use super::files::open_files;
 use crate::ui::browser::events::listen;
 use crate::ui::browser::files;
-use crate::ui::pieces::page::Page;
+use crate::ui::state::page::Page;
 use gloo_utils::document;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, HtmlInputElement};

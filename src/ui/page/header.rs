@@ -10,16 +10,16 @@ use crate::ui::panels::broken::EarlierRun;
 use crate::ui::panels::members::ClusterTools;
 use crate::ui::panels::rules_panel::RulesOff;
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::context::{use_page, use_view};
 use crate::ui::pieces::markup::{around, join};
 use crate::ui::pieces::menu::Menu;
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::screens::learn;
 use crate::ui::screens::write::Seats;
-use crate::ui::setup::screen::Screen;
-use crate::ui::tank::Tank;
+use crate::ui::state::context::{use_page, use_view};
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::Change;
+use crate::ui::state::setup::screen::Screen;
+use crate::ui::state::tank::Tank;
 use yew::prelude::*;
 
 /// The element id of the file menu.

@@ -1,10 +1,10 @@
 //! Connects the page to the browser's storage and history.
 
 use crate::ui::browser::events::listen;
-use crate::ui::pieces::page::{AddressBar, Page, Platform};
 use crate::ui::runs::{address, kept};
 use crate::ui::screens::learn::course_title;
-use crate::ui::store::storage::{BrowserStorage, KeyStorage};
+use crate::ui::state::page::{AddressBar, Page, Platform};
+use crate::ui::state::store::storage::{BrowserStorage, KeyStorage};
 use gloo_utils::window;
 use std::rc::Rc;
 use web_sys::StorageEvent;

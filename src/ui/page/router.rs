@@ -1,10 +1,10 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
 use crate::ui::browser::events::listen;
-use crate::ui::pieces::page::Page;
 use crate::ui::runs::{address, kept};
 use crate::ui::screens::learn::{load, steps};
-use crate::ui::setup::screen::Screen;
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::Screen;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 use yew::prelude::*;

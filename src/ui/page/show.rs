@@ -4,11 +4,11 @@ use crate::i18n::say;
 use crate::ui::acts::{self};
 use crate::ui::panels::caption::Caption;
 use crate::ui::picture::cluster::Picture;
-use crate::ui::pieces::context::{use_page, use_view};
 use crate::ui::pieces::notices::Notices;
-use crate::ui::pieces::page_state::Layout;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
+use crate::ui::state::context::{use_page, use_view};
+use crate::ui::state::page_state::Layout;
 use yew::prelude::*;
 
 /// Renders the button that leads to the full page.

@@ -6,9 +6,9 @@ use crate::i18n::say;
 use crate::ui::acts;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::console;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::on_submit;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_tank, use_view};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -8,10 +8,10 @@ pub use source::Latest;
 use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
-use crate::ui::tank::Selected;
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::tank::Selected;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use crate::i18n::say;
 use crate::questions::TERMS;
-use crate::ui::pieces::context::use_page;
 use crate::ui::pieces::dialog::page_dialog;
-use crate::ui::pieces::page_state::Open;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::{meaning, name};
+use crate::ui::state::context::use_page;
+use crate::ui::state::page_state::Open;
 use yew::prelude::*;
 
 /// The list of all terms.

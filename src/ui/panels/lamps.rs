@@ -7,11 +7,11 @@ use crate::check::{Property, Violation};
 use crate::i18n::{Arg, Said, say};
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::broken::Offers;
-use crate::ui::pieces::context::{use_page, use_tank, use_view};
 use crate::ui::pieces::dialog::Dialog;
-use crate::ui::pieces::page_state::{Change, Open};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Tank;
+use crate::ui::state::context::{use_page, use_tank, use_view};
+use crate::ui::state::page_state::{Change, Open};
+use crate::ui::state::tank::Tank;
 use yew::prelude::*;
 
 /// The number of property indicators.

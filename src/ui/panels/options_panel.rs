@@ -6,13 +6,13 @@ use crate::ui::acts;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::schedules::Schedules;
 use crate::ui::panels::workload::Load;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::term::explained;
-use crate::ui::setup::options;
-use crate::ui::setup::options::{Field, GROUPS, PRESETS, Row, choice_label, short};
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::setup::options;
+use crate::ui::state::setup::options::{Field, GROUPS, PRESETS, Row, choice_label, short};
+use crate::ui::state::tank::{Tank, Tone};
 use yew::prelude::*;
 
 /// Buttons for the presets.

@@ -14,11 +14,11 @@ use crate::ui::panels::examples;
 use crate::ui::panels::feed::decisions;
 use crate::ui::picture::figure;
 use crate::ui::pieces::button::button;
-use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::notices::report;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::pieces::times::unbroken;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::context::{use_tank, use_view_of};
+use crate::ui::state::tank::{Selected, Tank};
 use source::Given;
 use yew::prelude::*;
 

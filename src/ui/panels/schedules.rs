@@ -5,10 +5,10 @@ use crate::sim::options::numbers::ms;
 use crate::sim::{Action, Fault, LinkPreset};
 use crate::ui::acts;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::{on_submit, value_of};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::tank::{Tank, Tone};
 use crate::ui::words::{fault_text, schedule_text};
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ mod source;
 
 use crate::i18n::say;
 use crate::ui::acts::{self, DoButton, On, Place, Scene};
-use crate::ui::pieces::context::{use_page, use_tank, use_view_of};
 use crate::ui::pieces::menu::Menu;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_tank, use_view_of};
 use yew::prelude::*;
 
 /// The DOM ID of the menu's popover.

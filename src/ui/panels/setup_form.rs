@@ -5,14 +5,14 @@ use crate::sim::{Options, Setup};
 use crate::timeline::Start;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::options_panel::{option_rows, presets};
-use crate::ui::pieces::context::{use_page, use_tank};
 use crate::ui::pieces::dialog::page_dialog;
 use crate::ui::pieces::fields::{on_submit, value_of};
-use crate::ui::pieces::page_state::{Change, Open};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
-use crate::ui::setup::options;
-use crate::ui::setup::url;
+use crate::ui::state::context::{use_page, use_tank};
+use crate::ui::state::page_state::{Change, Open};
+use crate::ui::state::setup::options;
+use crate::ui::state::setup::url;
 use std::rc::Rc;
 use yew::prelude::*;
 

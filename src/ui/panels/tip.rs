@@ -5,9 +5,9 @@ mod source;
 use crate::i18n::say;
 use crate::sim::Action;
 use crate::ui::browser::prefs;
-use crate::ui::pieces::context::use_view;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::context::use_view;
+use crate::ui::state::tank::{Selected, Tank};
 use source::did;
 use yew::prelude::*;
 

@@ -9,11 +9,11 @@ use crate::sim::{Action, BACKGROUND_MAX, Workload};
 use crate::ui::acts;
 use crate::ui::browser::hooks::clone;
 use crate::ui::pieces::button::button;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::fields::{on_submit, value_of};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::setup::options::choice_label;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::setup::options::choice_label;
+use crate::ui::state::tank::{Tank, Tone};
 use yew::prelude::*;
 
 /// The names of the form's text fields.

@@ -4,7 +4,7 @@
 use super::geometry::{ROWS_HEAD, Room, RowSize, StageLayout, TITLED_HEIGHT_MIN};
 use super::layers::{Layers, PictureLayer};
 use super::logs::columns::{COMMAND_ASPECT, NARROW, TERM_PADDING};
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 
 /// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
 const LEAST: Room = Room { width: 640.0, height: 250.0 };

@@ -10,7 +10,7 @@ use super::logs::{self, indexes};
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::EventId;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use yew::prelude::*;

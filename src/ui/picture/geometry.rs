@@ -10,7 +10,7 @@ use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
 use crate::timeline::tape::Cuts;
 use crate::ui::browser::math;
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 
 /// A point in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -6,9 +6,9 @@ use crate::i18n::{Arg, say};
 use crate::sim::ClientId;
 use crate::ui::browser::hooks::clone;
 use crate::ui::picture::in_a_row;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Selected;
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::tank::Selected;
 use std::rc::Rc;
 use yew::prelude::*;
 

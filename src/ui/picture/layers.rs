@@ -1,7 +1,7 @@
 //! A lesson's settings for the picture: which parts are hidden, and which entries are marked.
 
 use crate::raft::{Index, ServerId, Term};
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 
 /// A part of the picture that a lesson can hide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

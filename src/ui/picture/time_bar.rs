@@ -5,7 +5,7 @@ mod source;
 use crate::i18n::{Arg, say};
 use crate::raft::Term;
 use crate::timeline::Target;
-use crate::ui::pieces::context::{use_tank, use_view};
+use crate::ui::state::context::{use_tank, use_view};
 use crate::ui::words::term_class;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::said::IntoHtml;
 use crate::i18n::Said;
-use crate::ui::pieces::page::Page;
+use crate::ui::state::page::Page;
 use yew::prelude::*;
 
 /// Renders a button with `name` as its `data-do` attribute, and the classes `button` and `class`.

@@ -2,9 +2,9 @@
 
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{Change, Open};
-use crate::ui::tank::Tank;
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::{Change, Open};
+use crate::ui::state::tank::Tank;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 

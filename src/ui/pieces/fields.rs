@@ -2,7 +2,7 @@
 
 use crate::i18n::{Said, say};
 use crate::ui::browser::hooks::clone;
-use crate::ui::store::StoreRef;
+use crate::ui::state::store::StoreRef;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::{Callback, Html, InputEvent, SubmitEvent, TargetCast, html};

@@ -1,18 +1,13 @@
 //! Shared widgets: buttons, dialogs, fields, menus, tabs and tooltips.
 
 pub mod button;
-pub mod code;
-pub mod context;
 pub mod dialog;
 pub mod fields;
 pub mod file_picker;
-pub mod job;
 pub mod link_field;
 pub mod markup;
 pub mod menu;
 pub mod notices;
-pub mod page;
-pub mod page_state;
 pub mod popover;
 pub mod said;
 pub mod tabs;

@@ -2,8 +2,8 @@
 //! out.
 
 use crate::i18n::say;
-use crate::ui::pieces::context::{use_tank, use_view};
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::context::{use_tank, use_view};
+use crate::ui::state::tank::{Tank, Tone};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 

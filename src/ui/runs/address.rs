@@ -4,8 +4,8 @@
 use crate::i18n::say;
 use crate::timeline::Document;
 use crate::timeline::link::{NOTE, is_link};
-use crate::ui::setup::url;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::setup::url;
+use crate::ui::state::tank::{Tank, Tone};
 use crate::ui::words::clip;
 use gloo_utils::window;
 use wasm_bindgen::JsValue;

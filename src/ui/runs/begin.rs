@@ -6,8 +6,8 @@ use crate::sim::{Seed, Setup, World};
 use crate::timeline::{Start, Target};
 use crate::ui::browser::files;
 use crate::ui::runs::{address, kept};
-use crate::ui::setup::url;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::setup::url;
+use crate::ui::state::tank::{Tank, Tone};
 
 /// How many seeds are tried for a clean first election. Some setups have none.
 const SEEDS_TRIED: u64 = 40;

@@ -4,7 +4,7 @@ use super::jobs::Job;
 use super::news::{Hunted, News, Progress, Shrunk};
 use super::worker::WorkerHandle;
 use crate::ui::browser::clock::now_ms;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::rc::Rc;
 
 /// The progress and result of the latest job.

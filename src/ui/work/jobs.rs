@@ -178,11 +178,9 @@ fn search(request: &Wanted, report: &dyn Fn(News)) -> Result<News, String> {
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
 
     let update = match objections.first() {
-        Some(why) => News::NotFound(format!(
-            "{} {}",
-            say!("panel-state-reasons"),
-            pattern.describe_objection(why)
-        )),
+        Some(why) => {
+            News::NotFound(format!("{} {}", say!("panel-state-reasons"), pattern.describe_objection(why)))
+        }
         None => search_for(
             &Wanted { from: request.from.clone(), ..Wanted::exactly(&state, text)? },
             &state,

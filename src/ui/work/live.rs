@@ -4,7 +4,7 @@
 use super::sandbox::{Sandbox, Stop};
 use crate::i18n::{Said, say};
 use crate::timeline::{BranchId, Timeline};
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::tank::{Tank, Tone};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 use wavetank_guest::jobs::{Job, Reply};

@@ -2,6 +2,7 @@
 
 pub mod desk;
 pub mod hunting;
+pub mod job;
 pub mod jobs;
 mod judge;
 pub mod live;

@@ -3,9 +3,9 @@
 //! `WAVETANK_GOLDEN=write cargo test --test it learn::kill_matrix::` writes `static/broken/index.json` and the generated parts of
 //! `docs/broken-rules.md`.
 
-use crate::common::kill;
+use crate::common::broken_rule_replays;
 
-use kill::{Fall, Judged, RECORDINGS, fallen, judge_all, recording, replay};
+use broken_rule_replays::{Fall, Judged, RECORDINGS, fallen, judge_all, recording, replay};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 use wavetank::check::Property;
@@ -134,7 +134,7 @@ fn every_recording_that_ships_is_in_the_table() {
 
 #[test]
 fn the_index_is_what_was_found() {
-    compare(INDEX, &kill::index(judged()));
+    compare(INDEX, &broken_rule_replays::index(judged()));
 }
 
 #[test]

@@ -12,12 +12,16 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 /// Only the dispatcher may call the run store's `apply_action` and `apply_actions`. Any other caller would
 /// bypass the open lesson's restrictions.
 #[test]
-fn actions_reach_the_tank_only_through_the_door() {
+fn actions_reach_the_run_store_only_through_the_dispatcher() {
     let ui = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/ui");
     let mut naming = sources(&ui);
     naming.retain(|path| std::fs::read_to_string(path).unwrap().contains("apply_action"));
     naming.sort();
-    assert_eq!(naming, [ui.join("acts/door.rs"), ui.join("tank.rs")], "call `acts::act` instead");
+    assert_eq!(
+        naming,
+        [ui.join("commands/dispatch.rs"), ui.join("state/run_store.rs")],
+        "call `commands::dispatch_action` instead"
+    );
 }
 
 /// `crates/raft/README.md` maps the paper's sections to functions.

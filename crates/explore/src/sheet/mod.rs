@@ -111,7 +111,8 @@ impl AnswerSheet {
     #[must_use]
     pub fn sections(&self) -> [Section; 4] {
         let verdict = say!("sheet-occurs", verdict = verdict(self.can_occur), steps = self.steps.len());
-        let reasons = self.unformatted_objections.iter().map(|reason| self.pattern.describe_objection(reason));
+        let reasons =
+            self.unformatted_objections.iter().map(|reason| self.pattern.describe_objection(reason));
         let occurs = [verdict.into()].into_iter().chain(reasons).chain(self.choices.clone()).collect();
 
         let section = |question: &str, answers: Vec<Said>| {

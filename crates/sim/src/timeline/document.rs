@@ -6,7 +6,6 @@ use super::lists::{Listed, bounded};
 use super::recording::{ACTIONS_MAX, Recording, RecordingError, TEXT_MAX, Version};
 use crate::file_type::{Kind, recognise};
 use crate::i18n::{Said, say};
-use crate::json;
 use crate::sim::Digest;
 use crate::spelling::Unread;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};

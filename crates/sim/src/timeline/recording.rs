@@ -2,7 +2,6 @@
 
 use super::lists::{Listed, bounded};
 use crate::i18n::{Said, say};
-use crate::json;
 use crate::raft::Rules;
 use crate::sim::{Action, Setup};
 use crate::spelling::Unread;

@@ -7,10 +7,10 @@ use crate::learn::lesson::{Lesson, parse_presented};
 use crate::ui::browser::fetch;
 use crate::ui::browser::language::{LANGUAGES, Language};
 use crate::ui::panels::examples;
-use crate::ui::pieces::page::{Page, ScreenStore};
 use crate::ui::screens::learn::open::is_address;
 use crate::ui::screens::learn::{course, load, prose::plain};
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::page::{Page, ScreenStore};
+use crate::ui::state::store::storage::KeyStorage;
 use futures_util::future::join_all;
 
 /// How many times the words of a title or an everyday question count.

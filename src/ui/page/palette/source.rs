@@ -6,9 +6,9 @@ use crate::i18n::{Said, say};
 use crate::questions::{self, Asked, Meant};
 use crate::ui::acts::{self, Do, Kind, On, Scene, Text};
 use crate::ui::panels::{examples, search_panel};
-use crate::ui::setup::screen::LessonLink;
+use crate::ui::state::setup::screen::LessonLink;
 use crate::ui::state::sidebar_tab::SidebarTab;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The most results shown.
 const SHOWN_MAX: usize = 14;

@@ -9,7 +9,7 @@ use crate::ui::acts::Scene;
 use crate::ui::page::walks::open_page;
 use crate::ui::screens::learn::course::Row;
 
-use crate::ui::tank::{NoKeeper, Tank};
+use crate::ui::state::tank::{NoKeeper, Tank};
 use std::fs;
 use std::rc::Rc;
 

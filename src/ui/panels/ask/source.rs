@@ -1,6 +1,6 @@
 //! Reads from the run which server the request field will contact.
 
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The name of the server that the client will ask first.
 pub fn target(tank: &Tank) -> String {

@@ -3,7 +3,7 @@
 use crate::explain::standing;
 use crate::layout::tape::{Picture, Window};
 use crate::timeline::{BranchId, Recording, Timeline};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// One branch in the tree.
 #[derive(Clone, PartialEq)]

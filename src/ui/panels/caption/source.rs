@@ -6,7 +6,7 @@ use crate::questions::{Asked, Status};
 use crate::raft::{RoleName, ServerId};
 use crate::sim::{EventId, Server, World};
 use crate::timeline::{Run, Start};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::cmp::Reverse;
 use std::rc::Rc;
 

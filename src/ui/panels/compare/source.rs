@@ -4,7 +4,7 @@ use crate::explain::{Scene, sentence};
 use crate::layout::tape::{Measure, Picture, Window};
 use crate::timeline::BranchId;
 use crate::timeline::compare::{Comparing, Comparison, Difference, Pair, Parting};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The branches that can be chosen, with their names, and the one that is shown.
 pub fn branches(tank: &Tank) -> (Vec<(BranchId, String)>, BranchId) {

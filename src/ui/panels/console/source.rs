@@ -1,7 +1,7 @@
 //! Reads the console's replies and completions from the run.
 
 use crate::console::{Line, Shell, complete};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// Attaches a shell to the run, skipping the replies that client C1 has already received.
 pub fn attach(tank: &Tank, shell: &mut Shell) {

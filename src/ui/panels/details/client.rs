@@ -5,8 +5,8 @@ use crate::i18n::say;
 use crate::questions::about_client;
 use crate::sim::ClientId;
 use crate::ui::panels::questions::{answered, events, list};
-use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_tank, use_view_of};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

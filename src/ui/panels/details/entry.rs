@@ -5,8 +5,8 @@ use crate::i18n::say;
 use crate::questions::about_entry;
 use crate::raft::{Index, ServerId};
 use crate::ui::panels::questions::{answered, list};
-use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_tank, use_view_of};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,9 +10,9 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::panels::feed::decisions;
 use crate::ui::panels::questions::list;
 use crate::ui::pieces::button::button;
-use crate::ui::pieces::context::{use_tank, use_view_of};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::context::{use_tank, use_view_of};
+use crate::ui::state::tank::{Selected, Tank};
 use crate::ui::words::{self, Line, content_lines, content_name, kind_words, line};
 use yew::prelude::*;
 

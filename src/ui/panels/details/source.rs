@@ -7,7 +7,7 @@ use crate::raft::{Index, Payload, ServerId, ServerSet, Term};
 use crate::sim::{Brief, ClientId, Content, Endpoint, Event, EventId, Link, PacketName, Server};
 use crate::timeline::{BranchId, Run};
 use crate::ui::panels::questions::{Told, tell};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::{Line, clip, line, outcome_text, payload_text};
 use std::collections::VecDeque;
 use std::sync::Arc;

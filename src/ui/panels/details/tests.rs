@@ -6,7 +6,7 @@ use crate::js::args;
 use crate::raft::ServerId;
 use crate::sim::ClientId;
 use crate::timeline::Run;
-use crate::ui::setup::url;
+use crate::ui::state::setup::url;
 use crate::ui::words::{Line, content_lines};
 
 const READ: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"readIndex"}}"#;

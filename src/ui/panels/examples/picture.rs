@@ -2,9 +2,9 @@
 
 use super::{library, source};
 use crate::ui::picture::tape::thumbnail;
-use crate::ui::pieces::context::use_store;
-use crate::ui::store::StoreRef;
-use crate::ui::tank::Tank;
+use crate::ui::state::context::use_store;
+use crate::ui::state::store::StoreRef;
+use crate::ui::state::tank::Tank;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
 use std::collections::BTreeMap;

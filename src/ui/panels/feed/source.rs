@@ -8,7 +8,7 @@ use crate::i18n::Said;
 use crate::raft::{Body, Term};
 use crate::sim::{Content, Event, EventId, What};
 use crate::timeline::Run;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

@@ -4,8 +4,8 @@ use super::source::can_stall;
 use crate::i18n::say;
 use crate::raft::Rule;
 use crate::ui::panels::examples;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_tank, use_view};
 use yew::prelude::*;
 
 /// Warns of PreVote or stickiness without CheckQuorum (D6.2), and offers the run that shows why.

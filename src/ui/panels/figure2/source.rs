@@ -5,7 +5,7 @@ use crate::learn::figure2::part_of;
 use crate::raft::Rule;
 use crate::sim::{Event, EventId};
 use crate::timeline::Run;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::collections::VecDeque;
 
 /// The number of recent decisions shown for each rule.

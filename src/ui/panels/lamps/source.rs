@@ -4,7 +4,7 @@ use crate::check::{Property, Violation};
 use crate::explain::{Scene, sentence};
 use crate::i18n::{Arg, say};
 use crate::sim::EventId;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The properties that are violated.
 pub fn broken(tank: &Tank) -> Vec<Property> {

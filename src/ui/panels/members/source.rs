@@ -1,8 +1,8 @@
 //! Reads the members of the cluster from the run.
 
 use crate::raft::{Configuration, ServerId, ServerSet};
-use crate::ui::tank::Tank;
-use crate::ui::tank::place::in_sight;
+use crate::ui::state::tank::Tank;
+use crate::ui::state::tank::place::in_sight;
 
 /// The servers, and the configuration that gives each its role.
 #[derive(PartialEq)]

@@ -2,10 +2,10 @@
 
 use crate::explore::measure::{Experiment, Results, TrialSetting};
 use crate::i18n::say;
-use crate::ui::pieces::context::{use_page, use_store};
-use crate::ui::pieces::page::ScreenStore;
-use crate::ui::store::StoreRef;
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::ScreenStore;
+use crate::ui::state::store::StoreRef;
+use crate::ui::state::store::storage::KeyStorage;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::WorkerHandle;

@@ -3,7 +3,7 @@
 use crate::questions::{Answer, Asked, about_server};
 use crate::raft::{RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;

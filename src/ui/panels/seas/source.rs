@@ -1,7 +1,7 @@
 //! Reads the active fault preset from the run.
 
 use crate::ui::acts::Sea;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// Returns the name of the active fault preset, or `custom` if the settings match none.
 pub fn sea(tank: &Tank) -> &'static str {

@@ -2,9 +2,9 @@
 
 use crate::learn::own::OWN;
 use crate::timeline::Document;
-use crate::ui::pieces::page::Page;
 use crate::ui::runs::address;
-use crate::ui::setup::screen::Screen;
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::Screen;
 
 /// The run as it was when the share dialog opened.
 pub struct Shared {

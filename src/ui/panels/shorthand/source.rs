@@ -1,7 +1,7 @@
 //! Reads the run's states in shorthand.
 
 use crate::timeline::Run;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The state in which the run began, unless its servers began empty.
 pub fn starting_state(tank: &Tank) -> Option<String> {

@@ -3,7 +3,7 @@
 use crate::i18n::{Arg, Said, say};
 use crate::raft::{Index, ServerId, Timer};
 use crate::sim::{Packet, PacketName, Server, World};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::{clip, content_name, entry_term_text, payload_text, state_words};
 
 /// The most messages, and entries of each log, in the table.

@@ -1,7 +1,7 @@
 //! Reads from the run what the visitor has tried.
 
 use crate::sim::Action;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// Whether any entry is committed.
 pub fn has_committed(tank: &Tank) -> bool {

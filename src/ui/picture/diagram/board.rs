@@ -12,7 +12,7 @@ use crate::raft::{Index, Term};
 use crate::sim::{Event, EventId, What};
 use crate::timeline::BranchId;
 use crate::ui::picture::tape::is_manual;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;

@@ -3,7 +3,7 @@
 use super::easel::Easel;
 use crate::ui::browser::hooks::clone;
 use crate::ui::browser::math;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::tank::{Selected, Tank};
 use yew::prelude::*;
 
 /// A pointer that moves less than this many pixels clicks rather than drags.

@@ -3,7 +3,7 @@
 use crate::raft::{Index, Term};
 use crate::sim::Event;
 use crate::timeline::BranchId;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::tank::{Selected, Tank};
 use std::sync::Arc;
 
 /// Returns the number of events up to the current moment, the number of all known events, and the current

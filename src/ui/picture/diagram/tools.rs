@@ -11,7 +11,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::pieces::button::button;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::tank::{Tank, Tone};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use super::{EDGE, FOOT, Geometry, HEAD, Point, Way};
 use crate::collections::by_key;
 use crate::raft::{ServerId, ServerSet};
 use crate::timeline::tape::Cuts;
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 
 /// The minimum distance between two servers' centres, so that neither covers the other's term.
 pub(super) const CLOSEST: f64 = 104.0;

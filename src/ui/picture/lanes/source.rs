@@ -3,7 +3,7 @@
 use super::{Bar, End, Lane, View};
 use crate::i18n::say;
 use crate::sim::Outcome;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::{self, clip, outcome_text};
 
 /// The maximum number of finished requests that are drawn for a client.

@@ -9,7 +9,7 @@ use crate::raft::Progress;
 use crate::ui::picture::geometry::RowSize;
 use crate::ui::picture::text;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Selected;
+use crate::ui::state::tank::Selected;
 use crate::ui::words::{entry_term_text, term_class};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -13,7 +13,7 @@ use crate::ui::picture::geometry::row_order;
 use crate::ui::picture::layers::Layers;
 use crate::ui::picture::majority::Count;
 use crate::ui::picture::stage::source::reaches;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::tank::{Selected, Tank};
 use crate::ui::words::command_text;
 use std::rc::Rc;
 

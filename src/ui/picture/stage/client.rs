@@ -6,7 +6,7 @@ use crate::sim::{ClientId, Endpoint};
 use crate::ui::browser::hooks::clone;
 use crate::ui::picture::geometry::Point;
 use crate::ui::picture::text;
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 use yew::prelude::*;
 
 pub fn all(view: &StageView, on_client: &Callback<ClientId>) -> Html {

@@ -6,7 +6,7 @@ use crate::raft::RoleName;
 use crate::ui::browser::math;
 use crate::ui::picture::geometry::Point;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::place::Place;
+use crate::ui::state::tank::place::Place;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 

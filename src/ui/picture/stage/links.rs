@@ -5,8 +5,8 @@ use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Endpoint;
 use crate::ui::picture::geometry::{CUT_MARK, Geometry, Places, Way};
-use crate::ui::pieces::page_state::Arrangement;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::page_state::Arrangement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

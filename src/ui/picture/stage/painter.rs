@@ -12,7 +12,7 @@ use crate::sim::Endpoint;
 use crate::ui::browser::prefs::theme_in_force;
 use crate::ui::browser::{dom, math};
 use crate::ui::picture::geometry::{Point, Way};
-use crate::ui::tank::{Moment, Part, Tank};
+use crate::ui::state::tank::{Moment, Part, Tank};
 use std::rc::Rc;
 use web_sys::Element;
 

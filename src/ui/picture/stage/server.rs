@@ -9,7 +9,7 @@ use crate::ui::browser::hooks::clone;
 use crate::ui::picture::geometry::{Geometry, Labels, Point, RADIUS, Way};
 use crate::ui::picture::{in_a_row, role_key, text};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::place::Place;
+use crate::ui::state::tank::place::Place;
 use crate::ui::words;
 use yew::prelude::*;
 

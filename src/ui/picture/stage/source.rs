@@ -21,7 +21,7 @@ use crate::ui::picture::geometry::{Geometry, LABEL_WIDTH, Places, groups};
 use crate::ui::picture::layers::PictureLayer;
 use crate::ui::picture::majority::Count;
 use crate::ui::picture::text::{self, shortened};
-use crate::ui::tank::{Movement, Selected, Tank, place};
+use crate::ui::state::tank::{Movement, Selected, Tank, place};
 use crate::ui::words;
 
 /// The maximum number of messages that are drawn.

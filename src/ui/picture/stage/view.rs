@@ -5,7 +5,7 @@ use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, PacketName};
 use crate::ui::picture::geometry::{Geometry, Places, Point};
 use crate::ui::picture::majority::Count;
-use crate::ui::tank::place::Place;
+use crate::ui::state::tank::place::Place;
 use crate::ui::words;
 use yew::AttrValue;
 

@@ -3,9 +3,9 @@
 use crate::i18n::say;
 use crate::timeline::Landmark;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::use_tank;
 use yew::prelude::*;
 
 /// The kinds of events to jump to, each with its selector in the message catalogue.

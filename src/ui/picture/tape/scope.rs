@@ -15,7 +15,7 @@ use crate::layout::tape::{Measure, Picture, Window};
 use crate::timeline::Target;
 use crate::ui::browser::prefs::{reduced_motion, theme_in_force};
 use crate::ui::browser::{canvas, dom};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 
 /// The fraction of the width at which the playhead stays while the chart scrolls with it.

@@ -6,7 +6,7 @@ use crate::layout::tape::Measure;
 use crate::sim::Event;
 use crate::timeline::Timeline;
 use crate::timeline::tape::Class;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::tank::{Selected, Tank};
 use std::sync::Arc;
 
 /// Calls a function with the current view of the term history.

@@ -2,7 +2,7 @@
 
 use crate::raft::Term;
 use crate::timeline::tape::{Class, MarkKind};
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The number of latest terms that are coloured.
 const TERMS_MAX: usize = 40;

@@ -6,7 +6,7 @@
 use crate::collections::sort_by_key;
 use crate::timeline::DOCUMENT;
 use crate::timeline::shelf::{BYTES_MAX, Record, UNNAMED_MAX, UNTOUCHED_MAX};
-use crate::ui::tank::RunAuthor;
+use crate::ui::state::tank::RunAuthor;
 use serde::Deserialize;
 
 /// A saved run's metadata, available without reading its document.

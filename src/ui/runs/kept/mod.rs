@@ -31,7 +31,7 @@ use crate::timeline::shelf::{Record, name_of_copy};
 use crate::timeline::{Document, Opening, SEMANTICS, Stamp};
 use crate::ui::browser::events::listen;
 use crate::ui::browser::failed::has_failed;
-use crate::ui::tank::{Keeper, RunAuthor, Tank, Tone};
+use crate::ui::state::tank::{Keeper, RunAuthor, Tank, Tone};
 use eviction::StoredRun;
 use gloo_timers::callback::{Interval, Timeout};
 use gloo_timers::future::TimeoutFuture;

@@ -7,9 +7,9 @@ use crate::i18n::{Arg, say};
 use crate::timeline::shelf::Record;
 use crate::timeline::{Document, DocumentError};
 use crate::ui::runs::address;
-use crate::ui::setup::url;
-use crate::ui::store::storage::{BrowserStorage, StorageBackend};
-use crate::ui::tank::{RunAuthor, Tank, Tone};
+use crate::ui::state::setup::url;
+use crate::ui::state::store::storage::{BrowserStorage, StorageBackend};
+use crate::ui::state::tank::{RunAuthor, Tank, Tone};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 

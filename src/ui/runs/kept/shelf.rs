@@ -9,7 +9,7 @@ use crate::i18n::say;
 use crate::timeline::shelf::{Record, runs_in};
 use crate::timeline::{DOCUMENT, Document, NAME_MAX, TEXT_MAX};
 use crate::ui::browser::files;
-use crate::ui::tank::{RunAuthor, Tank, Tone};
+use crate::ui::state::tank::{RunAuthor, Tank, Tone};
 use web_sys::File;
 
 /// Which browser tab has a run open.

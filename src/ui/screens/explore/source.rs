@@ -1,6 +1,6 @@
 //! Chooses which cluster commands Explore shows while the tools are closed.
 
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// Returns the names of the cluster commands that are relevant to the run's current state.
 pub fn sensible(tank: &Tank) -> Vec<&'static str> {

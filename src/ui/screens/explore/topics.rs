@@ -7,12 +7,12 @@
 use crate::i18n::say;
 use crate::ui::browser::dom;
 use crate::ui::panels::{broken, shorthand};
-use crate::ui::pieces::context::{use_page, use_page_view, use_tank};
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_page_view, use_tank};
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::Change;
 use crate::ui::state::sidebar_tab::SidebarTab;
-use crate::ui::tank::{Selected, Tank};
+use crate::ui::state::tank::{Selected, Tank};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

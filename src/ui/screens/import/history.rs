@@ -3,10 +3,10 @@
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_svg_url};
 use crate::ui::browser::{dom, files};
-use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::fields::submitted;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Tone;
+use crate::ui::state::context::use_tank;
+use crate::ui::state::tank::Tone;
 use crate::ui::work::news::{Judged, Judging, News};
 use yew::prelude::*;
 

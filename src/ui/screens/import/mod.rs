@@ -15,13 +15,13 @@ mod story;
 mod tape;
 
 use crate::i18n::say;
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::dialog::Dialog;
 use crate::ui::pieces::file_picker::file_pickers;
 use crate::ui::pieces::markup::{around, element, join};
-use crate::ui::pieces::page::Page;
-use crate::ui::setup::screen::Screen;
-use crate::ui::store::StoreRef;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::Screen;
+use crate::ui::state::store::StoreRef;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use crate::ui::work::worker::WorkerHandle;

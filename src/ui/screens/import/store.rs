@@ -1,8 +1,8 @@
 //! The state of the Import screen: the chosen files, and the worker's results.
 
 use crate::import::View;
-use crate::ui::pieces::page::ScreenStore;
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::page::ScreenStore;
+use crate::ui::state::store::storage::KeyStorage;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use std::rc::Rc;
@@ -58,7 +58,7 @@ impl<F> ImportStore<F> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::store::storage::MemoryStorage;
+    use crate::ui::state::store::storage::MemoryStorage;
 
     #[test]
     fn views_outlast_a_goal_but_not_other_files() {

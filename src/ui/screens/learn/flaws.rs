@@ -3,10 +3,10 @@
 use super::library::{AddedFile, LessonLibrary};
 use super::store;
 use crate::i18n::say;
-use crate::ui::pieces::context::{use_page, use_store};
-use crate::ui::pieces::job::use_job;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
+use crate::ui::work::job::use_job;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::News;
 use yew::prelude::*;

@@ -8,8 +8,8 @@ use crate::i18n::say;
 use crate::learn::lesson::{Par, Part, Stuck};
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::page::Page;
 use std::cmp::Ordering;
 use yew::prelude::*;
 

@@ -7,12 +7,12 @@ use crate::learn::saved::{STUDENT_MAX, Saved};
 use crate::ui::browser::files;
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::fields::submitted;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::setup::screen::{LessonLink, Screen};
-use crate::ui::tank::Tone;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::{LessonLink, Screen};
+use crate::ui::state::tank::Tone;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

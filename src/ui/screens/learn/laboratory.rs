@@ -5,8 +5,8 @@ use super::{load, pairs, store};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_async};
 use crate::ui::panels::rules_panel::{self, RuleRisk};
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_store};
 use yew::prelude::*;
 
 /// Returns each experiment's name and title. The title names only the risk, since the rule would give the

@@ -6,11 +6,11 @@ use super::laboratory::Laboratory;
 use super::{open, store, study};
 use crate::i18n::{Arg, Said, say};
 use crate::learn::record::Record;
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::notices::Notices;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::setup::screen::Screen;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::Screen;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

@@ -9,9 +9,9 @@ use crate::learn::record::Record;
 use crate::timeline::link;
 use crate::ui::browser::fetch;
 use crate::ui::panels::rules_panel;
-use crate::ui::pieces::page::Page;
 use crate::ui::runs::begin::fresh_seed;
-use crate::ui::setup::screen::{LessonLink, SHARED};
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::{LessonLink, SHARED};
 use std::collections::BTreeMap;
 
 /// The prefix of an experiment's name. The file name of its recording follows.

@@ -11,9 +11,9 @@ use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::plot::{PlotPanel, use_results};
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::context::{use_page, use_store};
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
 use std::rc::Rc;
 use yew::prelude::*;
 

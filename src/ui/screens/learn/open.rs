@@ -9,7 +9,7 @@ use crate::learn::own::OWN;
 use crate::learn::record::Progress;
 use crate::raft::Rule;
 use crate::timeline::Recording;
-use crate::ui::setup::screen::LessonLink;
+use crate::ui::state::setup::screen::LessonLink;
 use std::cell::{OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;

@@ -6,8 +6,8 @@ use super::source::{self, Printed};
 use super::store;
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerKind, Step, Text};
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::{use_page, use_store};
 use std::rc::Rc;
 use yew::prelude::*;
 

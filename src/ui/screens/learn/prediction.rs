@@ -11,8 +11,8 @@ use crate::ui::browser::math;
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::fields::submitted;
-use crate::ui::pieces::page::Page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::page::Page;
 use yew::prelude::*;
 
 /// The question, its answers, and afterwards the explanation. `watching` is whether the predicted event is still being shown.

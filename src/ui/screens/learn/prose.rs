@@ -7,8 +7,8 @@ use crate::i18n::say;
 use crate::learn::lesson::{Span, Text, Thing};
 use crate::ui::browser::fetch;
 use crate::ui::panels::figure2;
-use crate::ui::pieces::context::{use_page, use_tank, use_view_of};
-use crate::ui::pieces::page_state::Layout;
+use crate::ui::state::context::{use_page, use_tank, use_view_of};
+use crate::ui::state::page_state::Layout;
 use crate::ui::words::term_class;
 use yew::prelude::*;
 

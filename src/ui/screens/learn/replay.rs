@@ -9,8 +9,8 @@ use crate::learn::record::Answer;
 use crate::raft::Rules;
 use crate::timeline::RecordingError;
 use crate::ui::pieces::notices::report;
-use crate::ui::pieces::page::Page;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::page::Page;
+use crate::ui::state::tank::{Tank, Tone};
 
 /// The longest time that showing a predicted event takes, in real seconds.
 const SHOWN_S: f64 = 8.0;

@@ -12,12 +12,12 @@ use crate::i18n::say;
 use crate::learn::record::Record;
 use crate::ui::browser::dom;
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::context::{use_page, use_store, use_view};
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::Layout;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::setup::screen::Screen;
-use crate::ui::tank::RunAuthor;
+use crate::ui::state::context::{use_page, use_store, use_view};
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::Layout;
+use crate::ui::state::setup::screen::Screen;
+use crate::ui::state::tank::RunAuthor;
 use std::rc::Rc;
 use yew::prelude::*;
 

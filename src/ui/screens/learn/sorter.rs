@@ -7,8 +7,8 @@ use crate::learn::lesson::{Sorting, Verdict};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
 use crate::ui::pieces::button::button;
-use crate::ui::pieces::context::use_page;
 use crate::ui::pieces::said::IntoHtml;
+use crate::ui::state::context::use_page;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::sim::{Action, Server, World};
 use crate::timeline::{Recording, Run, Stamped, Timeline};
 use crate::ui::acts::{Do, Kind, On, Scene};
 use crate::ui::picture::role_key;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// The moment from which the learner acts.
 pub struct Handover {

@@ -8,8 +8,8 @@ use crate::learn::lesson::Task;
 use crate::learn::record::Progress;
 use crate::timeline::{Recording, Target};
 use crate::ui::pieces::notices::report;
-use crate::ui::pieces::page::Page;
-use crate::ui::setup::screen::{LessonLink, Screen};
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::{LessonLink, Screen};
 use crate::ui::work::desk;
 use std::rc::Rc;
 

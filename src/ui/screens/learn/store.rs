@@ -4,10 +4,10 @@ use super::open::Open;
 use crate::i18n::{Said, say};
 use crate::learn::record::{Progress, Record};
 use crate::learn::saved::Saved;
-use crate::ui::pieces::page::{Page, ScreenStore};
-use crate::ui::store::StoreRef;
-use crate::ui::store::persisted::{Persisted, StoredValue};
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::page::{Page, ScreenStore};
+use crate::ui::state::store::StoreRef;
+use crate::ui::state::store::persisted::{Persisted, StoredValue};
+use crate::ui::state::store::storage::KeyStorage;
 
 impl StoredValue for Saved {
     const KEY: &'static str = "lessons";

@@ -5,8 +5,8 @@ use crate::grading::servers::LANGUAGES;
 use crate::i18n::say;
 use crate::learn::record::Progress;
 use crate::learn::saved::Saved;
-use crate::ui::pieces::code::CodeStore;
-use crate::ui::pieces::page::Page;
+use crate::ui::state::code::CodeStore;
+use crate::ui::state::page::Page;
 
 /// The name or ID that a student has given, or an empty text.
 pub fn given_name(page: &Page, student: usize) -> String {

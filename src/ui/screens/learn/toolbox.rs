@@ -10,11 +10,11 @@ use crate::ui::browser::sight::Revealed;
 use crate::ui::panels::ask::Ask;
 use crate::ui::panels::console::Console;
 use crate::ui::pieces::button::{button, page_button};
-use crate::ui::pieces::context::{use_page, use_tank, use_view, use_view_of};
 use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::page_state::Change;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::{Tank, Tone};
+use crate::ui::state::context::{use_page, use_tank, use_view, use_view_of};
+use crate::ui::state::page_state::Change;
+use crate::ui::state::tank::{Tank, Tone};
 use crate::ui::words::sentence;
 use yew::prelude::*;
 

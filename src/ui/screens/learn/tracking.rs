@@ -7,9 +7,9 @@ use crate::learn::record::Work;
 use crate::timeline::Recording;
 use crate::ui::acts::{Offer, offer};
 use crate::ui::pieces::notices::report;
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::Layout;
-use crate::ui::tank::Tank;
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::Layout;
+use crate::ui::state::tank::Tank;
 use std::sync::Arc;
 
 /// The most steps of the run that are examined in one frame.

@@ -1,8 +1,8 @@
 //! An experiment in the page's address: `?measure=failover&vary=election=150-155,150-300`.
 
 use crate::explore::measure::Experiment;
-use crate::ui::setup::screen::Screen;
-use crate::ui::setup::url::{decode, encode};
+use crate::ui::state::setup::screen::Screen;
+use crate::ui::state::setup::url::{decode, encode};
 
 /// Converts a URL's query to the text of an experiment. A bare `?measure` means the preset `figure-16`.
 pub fn read(query: &str) -> String {

@@ -4,10 +4,10 @@ use super::address;
 use crate::explore::measure::{Experiment, preset_names};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::pieces::context::use_page;
 use crate::ui::pieces::fields::{on_submit, value_of};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::setup::screen::Screen;
+use crate::ui::state::context::use_page;
+use crate::ui::state::setup::screen::Screen;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The state of the grading dialog.
 
-use crate::ui::pieces::page::ScreenStore;
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::page::ScreenStore;
+use crate::ui::state::store::storage::KeyStorage;
 use crate::ui::work::jobs::Job;
 
 /// What the class had to hand in.

@@ -5,15 +5,16 @@ use crate::learn::lesson::without_solutions;
 use crate::ui::browser::hooks::{clone, use_async};
 use crate::ui::browser::{files, pack};
 use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::context::{use_page, use_store};
 use crate::ui::pieces::link_field::{LinkField, Made};
-use crate::ui::pieces::page::Page;
-use crate::ui::pieces::page_state::{Change, STATE};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::address;
 use crate::ui::screens::learn::library::{self, LessonLibrary, OwnLesson, take_file};
 use crate::ui::screens::learn::{course, store};
-use crate::ui::setup::screen::{SHARED, Screen};
+use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::page::Page;
+use crate::ui::state::page_state::Change;
+use crate::ui::state::setup::screen::{SHARED, Screen};
+use crate::ui::state::sidebar_tab::SidebarTab;
 use yew::prelude::*;
 
 /// Lists the custom lessons stored in this browser, with buttons to open, record, share and grade lessons.
@@ -65,7 +66,7 @@ pub fn OwnLessons() -> Html {
                 <label class="button small">{ say!("own-open") }<input type="file" class="unseen" multiple=true accept=".md,.markdown,.txt,text/markdown,text/plain" {onchange} /></label>
                 { page_button(&page, "studio", say!("own-record"), "small", |page| page.dispatch(Change::Record(true))) }
                 { page_button(&page, "grades", say!("grade-title"), "small", |page| page.show(Screen::Teach)) }
-                { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(Change::Tab(STATE))) }
+                { page_button(&page, "paste-logs", say!("sheet-begin"), "small", |page| page.dispatch(Change::Tab(SidebarTab::State))) }
             </p>
             { for undo }
             <ul class="plain">{ for lessons.iter().map(row) }</ul>

@@ -3,8 +3,8 @@
 use super::grade_table::results;
 use crate::grading::servers::Language;
 use crate::i18n::{self, say};
-use crate::ui::pieces::job::use_job;
 use crate::ui::pieces::markup::{around, element};
+use crate::ui::work::job::use_job;
 use crate::ui::work::jobs::Job;
 use crate::ui::work::news::{GradeSheet, News};
 use crate::ui::work::sandbox::{Sandbox, Stop};

@@ -7,10 +7,10 @@ use crate::ui::acts::{self, DoButton, On};
 use crate::ui::browser::{files, pack};
 use crate::ui::pieces::link_field::copied;
 use crate::ui::pieces::menu::Menu;
-use crate::ui::pieces::page::Page;
 use crate::ui::runs::address;
-use crate::ui::setup::screen::{CodeLink, Screen};
-use crate::ui::tank::Tone;
+use crate::ui::state::page::Page;
+use crate::ui::state::setup::screen::{CodeLink, Screen};
+use crate::ui::state::tank::Tone;
 use crate::ui::work::scripts;
 
 use wasm_bindgen_futures::spawn_local;

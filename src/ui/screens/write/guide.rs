@@ -6,7 +6,7 @@ use super::store::number;
 use crate::i18n::{Said, say};
 use crate::ui::pieces::markup::{around, element, join};
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Tone;
+use crate::ui::state::tank::Tone;
 use crate::ui::work::scripts;
 use wavetank_guest::{Naming, Stage};
 use yew::prelude::*;

@@ -3,9 +3,9 @@
 use crate::i18n::say;
 use crate::sim::Setup;
 use crate::timeline::Start;
-use crate::ui::pieces::context::{use_tank, use_view};
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::runs::begin;
+use crate::ui::state::context::{use_tank, use_view};
 use yew::prelude::*;
 
 /// A button that names the servers which run a learner's code. A click starts a new run with the built-in

@@ -1,7 +1,7 @@
 //! Reads from the current run which servers use a learner's code.
 
 use crate::raft::ServerSet;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 
 /// Returns the servers that use a learner's code, and whether that code is running live instead of being
 /// replayed.

@@ -4,10 +4,10 @@
 use crate::grading::servers::checked;
 use crate::i18n::say;
 use crate::timeline::link;
-use crate::ui::pieces::code::CodeStore;
-use crate::ui::pieces::page::ScreenStore;
-use crate::ui::setup::screen::CodeLink;
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::code::CodeStore;
+use crate::ui::state::page::ScreenStore;
+use crate::ui::state::setup::screen::CodeLink;
+use crate::ui::state::store::storage::KeyStorage;
 use std::rc::Rc;
 use wavetank_guest::jobs::{Done, Reply, Report};
 use wavetank_guest::{LANGUAGES, Language, Stage, Verdict};

@@ -1,10 +1,10 @@
 //! Tests how *Write your own* stores code and progress, across tabs, links and a full storage.
 
 use super::store::{Activity, TestOutcome, WriteStore};
-use crate::ui::pieces::code::CodeStore;
-use crate::ui::pieces::page::ScreenStore;
-use crate::ui::setup::screen::CodeLink;
-use crate::ui::store::storage::{KeyStorage, MemoryStorage, StorageBackend};
+use crate::ui::state::code::CodeStore;
+use crate::ui::state::page::ScreenStore;
+use crate::ui::state::setup::screen::CodeLink;
+use crate::ui::state::store::storage::{KeyStorage, MemoryStorage, StorageBackend};
 use std::rc::Rc;
 use wavetank_guest::jobs::Reply;
 use wavetank_guest::{LANGUAGES, Language, Stage};

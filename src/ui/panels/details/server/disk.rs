@@ -6,10 +6,10 @@ use crate::raft::ServerId;
 use crate::sim::Action;
 use crate::sim::options::numbers::{range, range_text};
 use crate::ui::acts;
-use crate::ui::pieces::context::use_tank;
 use crate::ui::pieces::fields::value_of;
 use crate::ui::pieces::said::IntoHtml;
-use crate::ui::tank::Tone;
+use crate::ui::state::context::use_tank;
+use crate::ui::state::tank::Tone;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

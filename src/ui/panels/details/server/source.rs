@@ -7,7 +7,7 @@ use crate::raft::{Index, Mode, Pace, Role, RoleName, ServerId, Timer, TimerRange
 use crate::sim::{Endpoint, Options, Server, World};
 use crate::timeline::Run;
 use crate::ui::panels::members;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::{Line, clip, line, state_words};
 
 /// The data that the details panel shows for a server.

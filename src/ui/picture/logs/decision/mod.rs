@@ -12,7 +12,7 @@ use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::logs::columns::Columns;
 use crate::ui::picture::logs::view::{Ghost, Row};
 use crate::ui::picture::majority::Count;
-use crate::ui::pieces::context::{use_tank, use_view_of};
+use crate::ui::state::context::{use_tank, use_view_of};
 use crate::ui::words::term_class;
 use std::rc::Rc;
 use view::{ComparedValue, DrawnComparison, DrawnDecision, QuorumTally};

@@ -11,7 +11,7 @@ use crate::sim::{Content, Event, EventId, Server, What};
 use crate::timeline::Run;
 use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::logs::view::Cell;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::command_text;
 
 /// The number of latest events that are searched for decisions.

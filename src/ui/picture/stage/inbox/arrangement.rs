@@ -4,7 +4,7 @@ use super::slots::{CardSlot, TARGET};
 use super::source::MessageCard;
 use crate::sim::PacketName;
 use crate::ui::picture::geometry::{Point, Way};
-use crate::ui::tank::Movement;
+use crate::ui::state::tank::Movement;
 
 /// The width of a message counter that also shows a word.
 const WIDE_COUNT: f64 = 84.0;

@@ -1,7 +1,7 @@
 //! Computes the positions of the inboxes' message cards, in CSS pixels.
 
 use crate::ui::picture::geometry::{Geometry, Places, Point, Room};
-use crate::ui::pieces::page_state::Arrangement;
+use crate::ui::state::page_state::Arrangement;
 
 /// The minimum size of a touch target.
 pub const TARGET: f64 = 44.0;

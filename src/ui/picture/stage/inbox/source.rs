@@ -7,7 +7,7 @@ use crate::sim::{ClientId, Content, Endpoint, Packet, PacketName, World};
 use crate::ui::picture::layers::{Layers, PictureLayer};
 use crate::ui::picture::stage::source::glyph;
 use crate::ui::picture::stage::view::Label;
-use crate::ui::tank::Tank;
+use crate::ui::state::tank::Tank;
 use crate::ui::words::{command_text, content_name, kind_words};
 
 /// The contents of an undelivered message's card.

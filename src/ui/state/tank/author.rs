@@ -53,7 +53,7 @@ mod tests {
     use super::*;
     use crate::sim::Setup;
     use crate::timeline::Start;
-    use crate::ui::tank::Keeper;
+    use crate::ui::state::tank::Keeper;
 
     struct OneIdKeeper;
 

@@ -1,8 +1,8 @@
 //! Hooks that give components the application's state, and re-render them when it changes.
 
 use super::page::Page;
-use crate::ui::store::{Signal, StoreRef, Subscriber};
-use crate::ui::tank::Tank;
+use crate::ui::state::store::{Signal, StoreRef, Subscriber};
+use crate::ui::state::tank::Tank;
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -5,8 +5,8 @@ use crate::kv::Op;
 use crate::raft::{ReadMode, TimerRange};
 use crate::sim::{Action, Setup};
 use crate::timeline::{Run, Start, Target};
-use crate::ui::tank::NoKeeper;
-use crate::ui::tank::playback::Telling;
+use crate::ui::state::tank::NoKeeper;
+use crate::ui::state::tank::playback::Telling;
 
 const FRAME_MS: f64 = 1000.0 / 60.0;
 

@@ -3,7 +3,7 @@
 use super::{Tank, Tone};
 use crate::i18n::say;
 use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
-use crate::ui::store::Subscriber;
+use crate::ui::state::store::Subscriber;
 use std::rc::Rc;
 
 /// The maximum number of events per frame. The rest wait, so a busy run slows down instead of freezing the

@@ -34,7 +34,7 @@ use crate::timeline::{
 };
 use crate::ui::browser::frame::FrameLoop;
 use crate::ui::browser::prefs;
-use crate::ui::store::{Observed, Signal, StoreMap, StoreRef, Subscriber};
+use crate::ui::state::store::{Observed, Signal, StoreMap, StoreRef, Subscriber};
 use notices::NoticeQueue;
 use playback::Telling;
 use std::cell::{Cell, RefCell};

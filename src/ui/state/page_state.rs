@@ -3,9 +3,9 @@
 use crate::raft::{Rule, ServerId, ServerSet};
 use crate::ui::browser::language::Language;
 use crate::ui::browser::prefs::Theme;
-use crate::ui::setup::screen::{LessonLink, Screen};
+use crate::ui::state::setup::screen::{LessonLink, Screen};
 use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::store::storage::KeyStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
@@ -61,8 +61,6 @@ pub enum Arrangement {
     /// In rows, each server beside its log.
     Rows,
 }
-
-pub const STATE: SidebarTab = SidebarTab::State;
 
 /// The open screen, dialog and tab, and the user's preferences.
 #[derive(Clone, Debug, PartialEq)]

@@ -21,7 +21,7 @@ pub const PROPERTIES: [(Property, figure2::Property); 5] = [
 
 /// A query for both searches: the fewest steps that violate each property with these rules off.
 #[derive(Clone, Debug)]
-pub struct Question {
+pub struct ViolationQuery {
     pub off: Vec<Rule>,
     pub bounds: Bounds,
     /// The maximum number of steps in a run.
@@ -34,7 +34,7 @@ pub struct Question {
 
 /// The result of one search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct ViolationDepths {
     /// For each of [`PROPERTIES`], the fewest steps that violate it.
     pub fewest: [Option<usize>; 5],
     /// Whether the search ran out of memory. If so, it covers only runs up to `depth`.
@@ -44,10 +44,10 @@ pub struct Answer {
     pub states: u64,
 }
 
-impl Answer {
+impl ViolationDepths {
     /// Whether two results agree, up to the depth that both searches completed.
-    pub fn agrees(&self, other: &Answer) -> bool {
-        let both = |answer: &Answer| if answer.cut { answer.depth } else { u32::MAX };
+    pub fn agrees(&self, other: &ViolationDepths) -> bool {
+        let both = |answer: &ViolationDepths| if answer.cut { answer.depth } else { u32::MAX };
         let depth = both(self).min(both(other)) as usize;
         let within = |fewest: Option<usize>| fewest.filter(|gestures| *gestures <= depth);
         self.fewest.map(within) == other.fewest.map(within)
@@ -55,8 +55,8 @@ impl Answer {
 }
 
 /// Runs our search. Returns its result and the violating runs.
-pub fn ours(question: &Question) -> (Answer, Vec<(Property, Vec<Gesture>)>) {
-    let Question { bounds, steps_max, bytes_max, threads, .. } = *question;
+pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<Gesture>)>) {
+    let ViolationQuery { bounds, steps_max, bytes_max, threads, .. } = *question;
     let search = Search {
         rules: Rules::without(&question.off),
         bounds,
@@ -67,7 +67,7 @@ pub fn ours(question: &Question) -> (Answer, Vec<(Property, Vec<Gesture>)>) {
     };
     let (told, found) = first_violations(&search, &PROPERTIES.map(|(property, _)| property), |_| true);
     let run = |property| told.iter().find(|(violated, _)| *violated == property);
-    let answer = Answer {
+    let answer = ViolationDepths {
         fewest: PROPERTIES.map(|(property, _)| run(property).map(|(_, run)| run.len())),
         cut: matches!(found.ended, Ended::Memory | Ended::States),
         depth: found.progress.depth,
@@ -77,7 +77,9 @@ pub fn ours(question: &Question) -> (Answer, Vec<(Property, Vec<Gesture>)>) {
 }
 
 /// Runs `figure2`. Returns its result and the violating runs.
-pub fn theirs(question: &Question) -> (Answer, Vec<(figure2::Property, Vec<figure2::Gesture>)>) {
+pub fn theirs(
+    question: &ViolationQuery,
+) -> (ViolationDepths, Vec<(figure2::Property, Vec<figure2::Gesture>)>) {
     let rules: Vec<_> = question.off.iter().filter_map(|rule| figure2::Rule::named(rule.name())).collect();
     let Bounds { term_max, log_max, restarts_max, messages_max, .. } = question.bounds;
     let setup = Setup {
@@ -94,7 +96,7 @@ pub fn theirs(question: &Question) -> (Answer, Vec<(figure2::Property, Vec<figur
         ..Setup::default()
     };
     let outcome = figure2::search(&setup).expect("these bounds are within its own");
-    let answer = Answer {
+    let answer = ViolationDepths {
         fewest: PROPERTIES.map(|(_, property)| outcome.fewest(property)),
         cut: matches!(outcome.end, End::Memory | End::States),
         depth: outcome.depth,

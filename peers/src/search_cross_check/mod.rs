@@ -1,9 +1,9 @@
 //! Cross-checks our search against the model checker `figure2`, with each rule and each pair of rules
 //! switched off.
 
-mod beside;
+mod both_searches;
 
-use beside::{Answer, PROPERTIES, Question, ours, rules, theirs};
+use both_searches::{ViolationDepths, PROPERTIES, ViolationQuery, ours, rules, theirs};
 use wavetank::explore::{Bounds, Grain, threads};
 use wavetank::raft::Rule;
 
@@ -46,7 +46,7 @@ struct QueryTotals {
 impl QueryTotals {
     fn add(&mut self, off: Vec<Rule>, steps_max: u32) {
         let bounds = Bounds::of(Grain::Gesture);
-        let question = Question { off, bounds, steps_max, bytes_max: BYTES, threads: threads() };
+        let question = ViolationQuery { off, bounds, steps_max, bytes_max: BYTES, threads: threads() };
         let ((ours, our_runs), (theirs, their_runs)) = (ours(&question), theirs(&question));
         self.asked += 1;
         self.violated += ours.fewest.iter().flatten().count() as u64;
@@ -74,7 +74,7 @@ impl QueryTotals {
     }
 }
 
-fn row(question: &Question, property: &str, answers: [&Answer; 2], fewest: [Option<usize>; 2]) -> String {
+fn row(question: &ViolationQuery, property: &str, answers: [&ViolationDepths; 2], fewest: [Option<usize>; 2]) -> String {
     let names: Vec<&str> = question.off.iter().map(|rule| rule.name()).collect();
     let said = |i: usize| match fewest[i] {
         Some(gestures) => gestures.to_string(),

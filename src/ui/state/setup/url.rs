@@ -5,7 +5,7 @@ use crate::i18n::{self, say};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Options, Setup, notation};
 use crate::timeline::Start;
-use crate::ui::setup::options::{self, short};
+use crate::ui::state::setup::options::{self, short};
 use crate::ui::words::clip;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt::Write as _;

@@ -2,7 +2,7 @@
 //! is kept as an earlier version, and never deleted.
 
 use super::page::ScreenStore;
-use crate::ui::store::storage::KeyStorage;
+use crate::ui::state::store::storage::KeyStorage;
 use wavetank_guest::{LANGUAGES, Language, Stage};
 
 /// A learner's code, earlier versions and passed stages in one programming language.
