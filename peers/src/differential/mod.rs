@@ -82,49 +82,55 @@ pub fn run(seeds: u64) -> bool {
         start.elapsed().as_secs_f64()
     );
     differences.iter().take(10).for_each(|difference| println!("  {difference}"));
-    let blind = TELLING.into_iter().filter(|&rule| !is_noticed(rule, seeds)).count();
+    let blind = DETECTABLE_RULES.into_iter().filter(|&rule| !is_noticed(rule, seeds)).count();
     differences.is_empty() && blind == 0
 }
 
 /// Whether the comparison notices that our side runs without this rule.
 fn is_noticed(rule: Rule, seeds: u64) -> bool {
     let rules = Rules::without(&[rule]);
-    let differs = (0..seeds).filter(|&seed| compare(seed, rules, &mut Tally::default()).is_err());
+    let differs = (0..seeds).filter(|&seed| compare(seed, rules, &mut CoverageCounts::default()).is_err());
     let found: Vec<u64> = differs.take(WANTED).collect();
     println!("without {}: seeds that differ: {found:?}", rule.name());
     !found.is_empty()
 }
 
-struct Pair {
-    ours: Network<Ours>,
-    theirs: Network<Theirs>,
-    servers: Slot,
-    limits: Limits,
+struct ClusterPair {
+    ours: Network<WavetankCluster>,
+    theirs: Network<RaftRsCluster>,
+    servers: ServerIndex,
+    limits: ScheduleLimits,
 }
 
-impl Pair {
-    fn new(rules: Rules, dice: &mut Dice) -> Pair {
-        let servers = [3, 4, MOST][dice.below(3)];
+impl ClusterPair {
+    fn new(rules: Rules, rng: &mut SplitMix64) -> ClusterPair {
+        let servers = [3, 4, SERVERS_MAX][rng.below(3)];
         // Our limit on entries per message, and raft-rs's on bytes. Ours must cover a round's proposals,
         // since we resend unacknowledged entries while raft-rs sends the next ones.
-        let (max_entries, max_bytes) = [(1, 0), (3, 0), (64, 1 << 20)][dice.below(3)];
-        let guarded = dice.percent(50);
-        let limits =
-            Limits { servers, commands: max_entries.min(3) as usize, single: max_entries == 1, guarded };
-        let backtracking = [Backtracking::StepByOne, Backtracking::ConflictHints][dice.below(2)];
-        // Turn pipelining off if entries may be stripped (`Passes::Old`): each reply would tell our leader
+        let (max_entries, max_bytes) = [(1, 0), (3, 0), (64, 1 << 20)][rng.below(3)];
+        let guarded = rng.percent(50);
+        let limits = ScheduleLimits {
+            servers,
+            commands: max_entries.min(3) as usize,
+            single: max_entries == 1,
+            guarded,
+        };
+        let backtracking = [Backtracking::StepByOne, Backtracking::ConflictHints][rng.below(2)];
+        // Turn pipelining off if entries may be stripped (`DeliveryFilter::Old`): each reply would tell our leader
         // anew that it has found the matching index.
-        let window = if limits.single { 0 } else { [0, 256][dice.below(2)] };
+        let window = if limits.single { 0 } else { [0, 256][rng.below(2)] };
         let (pre_vote, check_quorum, stickiness) = (guarded, guarded, guarded);
         let plain = Options { noop: true, backtracking, max_entries, window, ..Options::default() };
         let options = Options { pre_vote, check_quorum, stickiness, ..plain };
-        let ours = Network::new(Ours::new(servers, options, rules), servers);
-        let theirs =
-            Network::new(Theirs::new(servers, Settings { max_size_per_msg: max_bytes, guarded }), servers);
-        Pair { ours, theirs, servers, limits }
+        let ours = Network::new(WavetankCluster::new(servers, options, rules), servers);
+        let theirs = Network::new(
+            RaftRsCluster::new(servers, RaftRsSettings { max_size_per_msg: max_bytes, guarded }),
+            servers,
+        );
+        ClusterPair { ours, theirs, servers, limits }
     }
 
-    fn leaders(&self) -> Vec<Slot> {
+    fn leaders(&self) -> Vec<ServerIndex> {
         (0..self.servers).filter(|&slot| self.theirs.side.leads(slot)).collect()
     }
 
@@ -135,7 +141,7 @@ impl Pair {
     }
 
     /// Runs a round on both implementations. The error describes how they differ afterwards.
-    fn round(&mut self, round: &Round) -> Result<(), String> {
+    fn round(&mut self, round: &ScheduleRound) -> Result<(), String> {
         self.ours.round(round)?;
         self.theirs.round(round)?;
         for slot in 0..self.servers {
@@ -148,19 +154,19 @@ impl Pair {
 
     /// Heals all faults, and elects a leader that commits, so that all logs become equal.
     fn repair(&mut self) -> Result<(), String> {
-        self.round(&Round::quiet(Links::all()))?;
+        self.round(&ScheduleRound::quiet(LinkMatrix::all()))?;
         // Start with the server of the highest term, which spreads that term even if it cannot win.
         let ahead = (0..self.servers).max_by_key(|&slot| self.theirs.side.term(slot));
         for slot in ahead.into_iter().chain(0..self.servers) {
             if !self.is_led() {
-                let mut round = Round::quiet(Links::all());
-                (0..self.servers).for_each(|voter| round.add(voter, Event::Silence));
-                round.add(slot, Event::Stand);
+                let mut round = ScheduleRound::quiet(LinkMatrix::all());
+                (0..self.servers).for_each(|voter| round.add(voter, ServerInput::Silence));
+                round.add(slot, ServerInput::ElectionTimeout);
                 self.round(&round)?;
             }
         }
         let Some(&leader) = self.leaders().first() else { return Err("nobody leads in the end".into()) };
-        self.round(&Round::plain(leader, Event::Propose(u64::MAX)))?;
+        self.round(&ScheduleRound::plain(leader, ServerInput::Propose(u64::MAX)))?;
         let views: Vec<_> = (0..self.servers).map(|slot| self.ours.side.view(slot)).collect();
         let done = views.iter().all(|view| view.applied == views[0].log && view.log == views[0].log);
         if done { Ok(()) } else { Err("the logs are not the same in the end".into()) }
@@ -168,12 +174,12 @@ impl Pair {
 }
 
 /// Runs one seed. The error describes where the implementations differ.
-fn compare(seed: u64, rules: Rules, tally: &mut Tally) -> Result<(), String> {
-    let dice = &mut Dice::new(seed);
-    let mut pair = Pair::new(rules, dice);
-    let (mut links, mut command) = (Links::all(), 0);
+fn compare(seed: u64, rules: Rules, tally: &mut CoverageCounts) -> Result<(), String> {
+    let rng = &mut SplitMix64::new(seed);
+    let mut pair = ClusterPair::new(rules, rng);
+    let (mut links, mut command) = (LinkMatrix::all(), 0);
     for number in 1..=ROUNDS {
-        let round = Round::draw(pair.limits, &pair.leaders(), &links, &mut command, dice);
+        let round = ScheduleRound::draw(pair.limits, &pair.leaders(), &links, &mut command, rng);
         pair.round(&round)
             .map_err(|words| format!("seed {seed}, round {number}: {words}\n    after {round:?}"))?;
         links = round.links;

@@ -62,9 +62,9 @@ mod tests {
     use std::fmt::Write;
 
     fn judged(text: &str) -> (Vec<News>, Result<News, String>) {
-        let update = RefCell::new(Vec::new());
-        let result = judge(text, None, &|reported| update.borrow_mut().push(reported));
-        (update.into_inner(), result)
+        let updates = RefCell::new(Vec::new());
+        let result = judge(text, None, &|update| updates.borrow_mut().push(update));
+        (updates.into_inner(), result)
     }
 
     #[test]
@@ -85,19 +85,18 @@ mod tests {
     fn on_the_way_it_says_how_far_it_is() {
         let mut text = String::new();
         for at in 0..20_000 {
-            let key = at % 500;
-            let call = 10 * at;
+            let (key, call) = (at % 500, 10 * at);
             let _ = writeln!(
                 text,
                 r#"{{"client":1,"key":"{key}","op":"put","value":"{at}","ok":true,"call":{call},"ret":{}}}"#,
                 call + 5
             );
         }
-        let (news, result) = judged(&text);
+        let (updates, result) = judged(&text);
         assert!(matches!(result, Ok(News::Judged(_))), "{result:?}");
-        let keys: Vec<usize> = news
+        let keys: Vec<usize> = updates
             .iter()
-            .map(|news| if let News::Judging(at) = news { at.judged } else { panic!("{update:?}") })
+            .map(|update| if let News::Judging(at) = update { at.judged } else { panic!("{update:?}") })
             .collect();
         assert!(keys.len() > 3 && keys.is_sorted(), "{keys:?}");
     }
