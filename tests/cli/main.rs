@@ -330,7 +330,7 @@ fn what_fuzzing_finds_comes_back_by_its_seed_and_by_its_recording() {
         .lines()
         .find_map(|line| line.strip_prefix("To repeat it: wavetank "))
         .expect("how to do it again");
-    let told = |out: &str| out[out.find("Seed ").unwrap()..].to_string();
+    let told = |out: &str| out[..out.find("\nSeeds ").unwrap()].to_string();
     assert_eq!(told(&ends(&again.split(' ').collect::<Vec<_>>(), 1)), told(&out));
     let run = ends(&["run", found.to_str().unwrap()], 1);
     let falls = |text: &str| text.lines().find(|line| line.contains(" was violated at ")).map(str::to_string);

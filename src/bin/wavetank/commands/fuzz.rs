@@ -309,7 +309,7 @@ fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
         return StyledText::verdict(CliOutcome::Success, "All properties held.\n");
     };
 
-    let mut text = StyledText::plain(format!("Seed {} (wavetank {VERSION}): ", hit.seed));
+    let mut text = StyledText::default();
     for (violation, events) in witness(&hit.recording) {
         text.push_verdict(CliOutcome::Negative, &broken(&violation, &events));
     }
@@ -317,6 +317,7 @@ fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
         let first = result.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
         let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", result.hits, all(first));
     }
+    let _ = writeln!(text, "Seed {} (wavetank {VERSION}) gives the run above.", hit.seed);
     let _ = writeln!(text, "To repeat it: {}", again(arguments, hit.seed));
     text.push_str("Another version may make another run of this seed. --out FILE keeps the run itself.\n");
     text
