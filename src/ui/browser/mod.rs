@@ -10,7 +10,6 @@ pub mod files;
 pub mod frame;
 pub mod hooks;
 pub mod language;
-pub mod math;
 pub mod pack;
 pub mod prefs;
 pub mod resized;

@@ -1,6 +1,6 @@
 //! Compresses a run, a lesson or code into a link.
 //!
-//! This uses the browser's `CompressionStream`, since `miniz_oxide`'s compressor would add 10 kB to the page.
+//! The browser's own `CompressionStream` does the work, as it does for `static/wavetank-run.js`.
 //! Each function fails with a message for the user if the link is too long or the browser cannot compress.
 
 use super::files;

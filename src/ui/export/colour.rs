@@ -1,7 +1,5 @@
 //! Converts the browser's computed CSS colours to hexadecimal sRGB, which every SVG viewer supports.
 
-use crate::ui::browser::math;
-
 /// An sRGB colour with opacity.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Colour {
@@ -59,7 +57,7 @@ fn of_oklab([lightness, a, b]: [f64; 3]) -> [f64; 3] {
         -1.268_438_004_6 * long + 2.609_757_401_1 * medium - 0.341_319_396_5 * short,
         -0.004_196_086_3 * long - 0.703_418_614_7 * medium + 1.707_614_701_0 * short,
     ];
-    linear.map(|x| if x <= 0.003_130_8 { 12.92 * x } else { 1.055 * math::pow(x, 1.0 / 2.4) - 0.055 })
+    linear.map(|x| if x <= 0.003_130_8 { 12.92 * x } else { 1.055 * f64::powf(x, 1.0 / 2.4) - 0.055 })
 }
 
 #[cfg(test)]

@@ -9,7 +9,6 @@ pub use sides::{groups, row_order};
 use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
 use crate::timeline::tape::Cuts;
-use crate::ui::browser::math;
 use crate::ui::state::page_state::Arrangement;
 
 /// A point in the cluster view.
@@ -24,7 +23,7 @@ pub struct Point {
 impl Point {
     #[must_use]
     pub fn distance(self, other: Point) -> f64 {
-        math::hypot(self.x - other.x, self.y - other.y)
+        f64::hypot(self.x - other.x, self.y - other.y)
     }
 
     /// Returns this point shifted right by `x` and down by `y`.
@@ -70,7 +69,7 @@ impl Way {
     /// Returns the direction from the path's start to its end, in radians.
     #[must_use]
     pub fn angle(self) -> f64 {
-        math::atan2(self.to.y - self.from.y, self.to.x - self.from.x)
+        f64::atan2(self.to.y - self.from.y, self.to.x - self.from.x)
     }
 
     /// Formats the path as SVG path data.
@@ -303,7 +302,7 @@ impl Geometry {
     /// The point of a circle of radius 1 for the n-th of `count` servers, clockwise from the top.
     fn on_circle(n: usize, count: usize) -> Point {
         let turn = (n as f64 / count as f64 - 0.25) * std::f64::consts::TAU;
-        Point { x: math::cos(turn), y: math::sin(turn) }
+        Point { x: f64::cos(turn), y: f64::sin(turn) }
     }
 
     /// The middle of the ring, and its radius.

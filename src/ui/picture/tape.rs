@@ -273,7 +273,7 @@ fn turn_wheel(tape: &TapeHandle, root: &Element, event: &WheelEvent) {
     if event.shift_key() || dx.abs() > dy.abs() {
         change(tape, |scope, tank| scope.pan(if dx == 0.0 { dy } else { dx }, tank));
     } else {
-        let times = crate::ui::browser::math::exp(dy.clamp(-240.0, 240.0) / 400.0);
+        let times = f64::exp(dy.clamp(-240.0, 240.0) / 400.0);
         change(tape, |scope, tank| scope.zoom(times, Some(x), tank));
     }
 }

@@ -2,7 +2,6 @@
 
 use super::terms::may_mean;
 use crate::collections::by_key;
-use crate::ui::browser::math::log10;
 use std::collections::BTreeMap;
 
 /// BM25's `k1`: how much repeating a term adds.
@@ -85,7 +84,7 @@ impl Postings {
             let Some(counts) = self.counts.get(term).filter(|_| !query[..at].contains(word)) else {
                 continue;
             };
-            let rarity = log10(1.0 + total / counts.len() as f64);
+            let rarity = f64::log10(1.0 + total / counts.len() as f64);
             for &(text, count) in counts {
                 let length = 1.0 + LENGTH_DISCOUNT * (self.lengths[text] / mean_length - 1.0);
                 scores[text] += weight * rarity * count / (count + SATURATION * length);

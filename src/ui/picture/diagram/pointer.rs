@@ -2,7 +2,6 @@
 
 use super::easel::Easel;
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::math;
 use crate::ui::state::tank::{Selected, Tank};
 use yew::prelude::*;
 
@@ -35,7 +34,7 @@ impl Fingers {
     /// Returns the distance between two fingers, and the x coordinate of their midpoint.
     fn span(&self) -> Option<(f64, f64)> {
         let [a, b] = self.down.as_slice() else { return None };
-        let apart = math::hypot(a.x - b.x, a.y - b.y).max(8.0);
+        let apart = f64::hypot(a.x - b.x, a.y - b.y).max(8.0);
         Some((apart, (a.x + b.x) / 2.0))
     }
 }
@@ -112,7 +111,7 @@ pub fn turn_wheel(easel: &Easel, event: &WheelEvent) {
             board.sheet.pan(dx + dy);
         } else {
             board.sheet.pan(dx);
-            board.sheet.zoom(math::exp(-dy * WHEEL_ZOOM), x);
+            board.sheet.zoom(f64::exp(-dy * WHEEL_ZOOM), x);
         }
     });
 }

@@ -3,7 +3,6 @@
 use super::view::{ServerView, Vote};
 use crate::i18n::say;
 use crate::raft::RoleName;
-use crate::ui::browser::math;
 use crate::ui::picture::geometry::Point;
 use crate::ui::pieces::said::IntoHtml;
 use crate::ui::state::tank::place::Place;
@@ -71,7 +70,7 @@ fn votes(server: &ServerView) -> Html {
     let middle = (server.votes.len() as f64 - 1.0) / 2.0;
     let marks = server.votes.iter().enumerate().map(|(n, &(voter, vote))| {
         let turn = (n as f64 - middle) * 0.31;
-        let at = Point { x: 47.0 * math::sin(turn), y: -47.0 * math::cos(turn) };
+        let at = Point { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) };
         let mark = match vote {
             Vote::Have => html! { <circle class="vote have" r="5.5" /> },
             Vote::Coming => html! { <circle class="vote coming" r="5" /> },

@@ -3,7 +3,6 @@
 
 use super::view::{Glyph, Label, Shape};
 use crate::i18n::say;
-use crate::ui::browser::math;
 use crate::ui::picture::geometry::Way;
 use crate::ui::picture::text;
 use crate::ui::words::term_class;
@@ -34,7 +33,7 @@ impl Heading {
 
     fn unit_vector(self) -> (f64, f64) {
         let angle = f64::from(self.0) / Heading::COUNT * TAU;
-        (math::cos(angle), math::sin(angle))
+        (f64::cos(angle), f64::sin(angle))
     }
 }
 

@@ -9,8 +9,8 @@ use super::sprites::Sprite;
 use super::view::{PacketView, StageView, fraction};
 use super::way::{Pile, pose};
 use crate::sim::Endpoint;
+use crate::ui::browser::dom;
 use crate::ui::browser::prefs::theme_in_force;
-use crate::ui::browser::{dom, math};
 use crate::ui::picture::geometry::{Point, Way};
 use crate::ui::state::tank::{Moment, Part, Tank};
 use std::rc::Rc;
@@ -194,7 +194,7 @@ impl Painter {
         };
 
         let counts = source::traffic(tank);
-        let keep = math::exp(-moment.passed_ms / FLOW_MS);
+        let keep = f64::exp(-moment.passed_ms / FLOW_MS);
         self.flows.resize(view.links.len(), 0.0);
         for (link, strength) in view.links.iter().zip(&mut self.flows) {
             let count = counts[link.a.slot()][link.b.slot()] + counts[link.b.slot()][link.a.slot()];

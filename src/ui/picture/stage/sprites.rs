@@ -3,7 +3,7 @@
 
 use super::message::{BASELINE, Heading, Ink, Part, Picture};
 use super::view::Glyph;
-use crate::ui::browser::{canvas, dom, math};
+use crate::ui::browser::{canvas, dom};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 
 /// The maximum number of cached sprites. A limit is needed because each new command creates more.
@@ -98,7 +98,7 @@ fn paint(context: &CanvasRenderingContext2d, part: &Part, style: impl Fn(&str) -
     }
     if stroke != "none" {
         context.set_stroke_style_str(&stroke);
-        context.set_line_width(math::parse(&style("stroke-width")).unwrap_or(1.0));
+        context.set_line_width(style("stroke-width").trim_end_matches("px").parse().unwrap_or(1.0));
         context.stroke_with_path(&path);
     }
 }

@@ -3,7 +3,6 @@
 use crate::i18n::{Arg, say};
 use crate::ui::acts::{self, Place};
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::math;
 use crate::ui::panels::ask::Ask;
 use crate::ui::panels::link_presets::LinkPresets;
 use crate::ui::panels::tip::Tip;
@@ -120,10 +119,10 @@ fn Speed() -> Html {
     let tank = use_tank();
     let (speed, automatic) = *use_view(|tank| (tank.speed(), tank.is_speed_automatic()));
     let oninput = clone!([tank], move |event: InputEvent| {
-        tank.set_speed(math::pow(10.0, event.target_unchecked_into::<HtmlInputElement>().value_as_number()));
+        tank.set_speed(f64::powf(10.0, event.target_unchecked_into::<HtmlInputElement>().value_as_number()));
     });
-    let low = math::log10(SPEED_MIN);
-    let high = math::log10(SPEED_MAX);
+    let low = f64::log10(SPEED_MIN);
+    let high = f64::log10(SPEED_MAX);
     let text = speed_text(speed);
     let toggle =
         move |_: MouseEvent| if automatic { tank.set_speed(speed) } else { tank.use_automatic_speed() };
@@ -131,7 +130,7 @@ fn Speed() -> Html {
         <div class="speed">
             <button type="button" class="button small" data-do="automatic-speed" aria-pressed={automatic.to_string()}
                 title={say!("page-speed-automatic-hint").to_string()} onclick={toggle}>{ say!("page-speed-automatic").into_html() }</button>
-            <input type="range" aria-label={say!("page-speed").to_string()} title={say!("page-speed").to_string()} min={low.to_string()} max={high.to_string()} step="0.01" value={format!("{:.2}", math::log10(speed))}
+            <input type="range" aria-label={say!("page-speed").to_string()} title={say!("page-speed").to_string()} min={low.to_string()} max={high.to_string()} step="0.01" value={format!("{:.2}", f64::log10(speed))}
                 aria-valuetext={say!("page-speed-value", speed = text.as_str()).to_string()} {oninput} />
             <output class="speed-text" aria-live="off">{ format!("{text} ×") }</output>
         </div>

@@ -7,7 +7,6 @@ use super::reason::RuleQuestion;
 use super::{replay, store};
 use crate::i18n::say;
 use crate::learn::lesson::{AnswerKind, Choice, NUMBER_MAX, Question};
-use crate::ui::browser::math;
 use crate::ui::browser::sight::Revealed;
 use crate::ui::pieces::button::page_button;
 use crate::ui::pieces::fields::submitted;
@@ -75,7 +74,7 @@ fn form(page: &Page, open: &Open) -> Html {
     let is_number = matches!(open.shown().answer_kind, AnswerKind::Number(_));
     let onsubmit = move |event: SubmitEvent| {
         // The browser has checked that a typed number is whole and in range.
-        let typed = submitted(&event).map(|text| math::parse(&text).unwrap_or_default() as usize);
+        let typed = submitted(&event).map(|text| text.trim().parse::<f64>().unwrap_or_default() as usize);
         replay::answer(&page, Some(typed.unwrap_or(selected)));
     };
     html! {
