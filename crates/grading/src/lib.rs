@@ -108,27 +108,6 @@ impl Class {
         self.assignment.presentation().doubtful_lines().iter().map(ToString::to_string).collect()
     }
 
-    /// Grades a file of `size` bytes, or all files in it if its name ends in `.zip`. It is read only if it is within the limits.
-    ///
-    /// # Errors
-    /// When the class has too many files, or its archives hold too much.
-    pub fn add(
-        &mut self,
-        path: &str,
-        size: u64,
-        read: &dyn Fn() -> Result<Vec<u8>, Said>,
-    ) -> Result<(), Said> {
-        self.grade_all(|walk| walk.file(&class_file::SubmissionPath::default().join(path), size, read))
-    }
-
-    /// Grades the archive of the whole class. `progress` hears how many of its files are done, in percent.
-    ///
-    /// # Errors
-    /// When it can't be read, or is beyond the limits.
-    pub fn add_archive(&mut self, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
-        self.grade_all(|walk| walk.visit_sole_archive("", bytes, progress))
-    }
-
     /// Grades files, and those in the archives among them. `read` takes an index into `files`, and is called only for files
     /// within the limits. `progress` receives a percentage.
     ///
@@ -140,7 +119,31 @@ impl Class {
         read: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
         progress: &dyn Fn(usize),
     ) -> Result<(), Said> {
-        self.grade_all(|walk| walk.visit_all(files, read, progress))
+        let mut rows = Vec::new();
+        let mut totals = self.totals;
+        let mut walk = Walk {
+            totals: &mut totals,
+            take: &mut |path, bytes| {
+                let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
+                let lower = path.name.to_lowercase();
+                let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
+                let mut row = Row { file, whole_path: path.whole.clone(), is_stray, ..Row::default() };
+                let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
+                row.notes.extend(graded.err().map(String::from));
+                rows.push(row);
+            },
+        };
+        let result = walk.visit_all(files, read, progress);
+        self.rows.append(&mut rows);
+
+        if self.addresses.len() > 1 {
+            for row in self.rows.iter_mut().filter(|row| row.is_by_name) {
+                let why = say!("grade-namesakes", names = all(self.addresses.iter().map(String::as_str)));
+                (row.grade, row.notes, row.is_by_name) = (None, vec![why.into()], false);
+            }
+        }
+        (self.totals, self.system_files) = (totals, totals.system_files);
+        result
     }
 
     /// Returns the mark of each row, for a [`Gradebook`].
@@ -154,34 +157,6 @@ impl Class {
                 points: row.grade.as_ref().map(|grade| self.points(grade).0),
             })
             .collect()
-    }
-
-    /// Grades each file that `walk` finds.
-    fn grade_all(&mut self, walk: impl FnOnce(&mut Walk) -> Result<(), Said>) -> Result<(), Said> {
-        let mut rows = Vec::new();
-        let mut totals = self.totals;
-        let result = walk(&mut Walk {
-            totals: &mut totals,
-            take: &mut |path, bytes| {
-                let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
-                let lower = path.name.to_lowercase();
-                let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
-                let mut row = Row { file, whole_path: path.whole.clone(), is_stray, ..Row::default() };
-                let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
-                row.notes.extend(graded.err().map(String::from));
-                rows.push(row);
-            },
-        });
-        self.rows.append(&mut rows);
-
-        if self.addresses.len() > 1 {
-            for row in self.rows.iter_mut().filter(|row| row.is_by_name) {
-                let why = say!("grade-namesakes", names = all(self.addresses.iter().map(String::as_str)));
-                (row.grade, row.notes, row.is_by_name) = (None, vec![why.into()], false);
-            }
-        }
-        (self.totals, self.system_files) = (totals, totals.system_files);
-        result
     }
 
     fn grade(&mut self, bytes: &[u8], row: &mut Row) -> Result<(), Said> {

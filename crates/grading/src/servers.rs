@@ -6,11 +6,47 @@ use crate::i18n::{Said, say};
 use crate::import;
 use crate::learn::record::RECORD_MAX;
 use crate::learn::saved::Saved;
+use serde::{Deserialize, Serialize};
 #[doc(hidden)]
 pub use wavetank_guest::{LANGUAGES, Language};
 
 /// The longest code of a server, in bytes.
 pub const CODE_MAX: usize = 200_000;
+
+/// One server that a student has handed in, or a file that has none.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ServerSubmission {
+    /// The file's path.
+    pub file: String,
+    /// The name or ID that the student has typed, or empty.
+    pub student: String,
+    /// The server, or the reason why the file has none.
+    pub server: Result<SubmittedCode, String>,
+}
+
+/// The source code of a student's server, with its language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SubmittedCode {
+    /// The language of `code`.
+    #[serde(with = "language_by_name")]
+    pub language: Language,
+    /// The source, with `\n` as its line ending.
+    pub code: String,
+}
+
+mod language_by_name {
+    use super::Language;
+    use serde::{Deserialize, Deserializer, Serializer, de::Error};
+
+    pub fn serialize<S: Serializer>(language: &Language, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(language.name)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Language, D::Error> {
+        Language::named(&String::deserialize(deserializer)?)
+            .ok_or_else(|| D::Error::custom("unknown language"))
+    }
+}
 
 /// Normalises line endings to `\n`. Fails if the code is longer than [`CODE_MAX`].
 pub fn checked(code: &str) -> Result<String, Said> {
@@ -38,24 +74,27 @@ fn is_kit(code: &str) -> bool {
         && !code.lines().any(|line| line.starts_with("run("))
 }
 
-/// A row for each server in the files of these names and sizes: file, student, language and code. A file without a
-/// server has no language, and the reason in place of the code.
+/// Extracts the servers from the files of these names and sizes. `bytes` reads a file by its index.
 pub fn find(
     files: &[(String, u64)],
     bytes: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
-) -> Result<Vec<Vec<String>>, Said> {
+) -> Result<Vec<ServerSubmission>, Said> {
     let mut rows = Vec::new();
     let mut take = |path: &SubmissionPath, bytes: Result<Vec<u8>, Said>| {
         let path = path.name.as_str();
-        let mut add = |student: &str, language: &str, text| {
-            rows.push(vec![path.into(), student.into(), language.into(), text])
+        let mut add = |student: &str, server| {
+            rows.push(ServerSubmission { file: path.into(), student: student.into(), server });
         };
         match bytes.and_then(|bytes| read(path, &bytes)) {
             // A student may hand in the kit beside the server, and platforms rename files.
             Ok((_, servers)) if Language::of_file(path).is_some() && is_kit(&servers[0].1) => {}
-            Ok((student, servers)) if servers.is_empty() => add(&student, "", say!("grade-no-server").into()),
-            Ok((student, servers)) => servers.into_iter().for_each(|(it, code)| add(&student, it.name, code)),
-            Err(why) => add("", "", why.into()),
+            Ok((student, servers)) if servers.is_empty() => {
+                add(&student, Err(say!("grade-no-server").into()))
+            }
+            Ok((student, servers)) => servers
+                .into_iter()
+                .for_each(|(language, code)| add(&student, Ok(SubmittedCode { language, code }))),
+            Err(why) => add("", Err(why.into())),
         }
     };
     let mut walk = Walk { totals: &mut Totals::default(), take: &mut take };
@@ -88,8 +127,14 @@ mod tests {
         let sizes: Vec<_> =
             files.iter().map(|(path, bytes)| (path.to_string(), bytes.len() as u64)).collect();
         let rows = find(&sizes, &|at| Ok(files[at].1.clone())).unwrap();
+        let sent: Vec<ServerSubmission> =
+            serde_json::from_str(&serde_json::to_string(&rows).unwrap()).unwrap();
+        let lines = sent.iter().map(|ServerSubmission { file, student, server }| match server {
+            Ok(server) => format!("{file}|{student}|{}|{}", server.language.name, server.code),
+            Err(why) => format!("{file}|{student}||{why}"),
+        });
         assert_eq!(
-            rows.iter().map(|row| row.join("|")).collect::<Vec<_>>(),
+            lines.collect::<Vec<_>>(),
             [
                 "a.json|a1|python|x = 1\n",
                 "a.json|a1|javascript|let x;\n",

@@ -75,12 +75,7 @@ impl Walk<'_> {
     }
 
     /// Visits an archive that is the only input: the whole class's, or one student's. The rows' names omit the archive's.
-    pub fn visit_sole_archive(
-        &mut self,
-        path: &str,
-        bytes: &[u8],
-        progress: &dyn Fn(usize),
-    ) -> Result<(), Said> {
+    fn visit_sole_archive(&mut self, path: &str, bytes: &[u8], progress: &dyn Fn(usize)) -> Result<(), Said> {
         let (entries, _) = archive::entries(bytes, FILES_MAX)?;
         let ids: BTreeSet<&str> = entries
             .iter()

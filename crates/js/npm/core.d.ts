@@ -1,4 +1,4 @@
-// What the package's program takes from wasm-bindgen's core.js (crates/js/src/lessons.rs, src/grading/js.rs).
+// What the package's program takes from wasm-bindgen's core.js (crates/js/src/lessons.rs, crates/grading/src/js.rs).
 // It is no part of the package's interface.
 
 export function checkLesson(
@@ -10,8 +10,7 @@ export function readText(bytes: Uint8Array, bytesMax: number): string | undefine
 
 export class Grader {
   constructor(file: string, lesson: Uint8Array, address: string | undefined);
-  add(path: string, size: number, read: () => Uint8Array | string): void;
-  addArchive(bytes: Uint8Array): void;
+  addFiles(files: string, read: (at: number) => Uint8Array | string): void;
   report(format: string, lesson: string): { text: string | null; warnings: string[]; isComplete: boolean };
   workbook(): Uint8Array;
 }

@@ -1,6 +1,8 @@
 //! What a job tells of itself, as data.
 
 use crate::check::Property;
+use crate::grading::Mark;
+use crate::grading::servers::ServerSubmission;
 use crate::import::View;
 use crate::timeline::{Caption, Recording};
 use serde::{Deserialize, Serialize};
@@ -45,10 +47,12 @@ pub enum News {
     Opened(Vec<View>),
     /// What is wrong with the lesson, and in which lines.
     Lesson(Vec<(usize, String)>),
-    /// Rows of texts, and remarks on them: an answer sheet, or the servers of a class.
+    /// Rows of texts, and remarks on them: an answer sheet.
     Table(Vec<Vec<String>>, Vec<String>),
     /// The grades of a class.
     Graded(Box<GradeSheet>),
+    /// The servers in the files of a class.
+    Servers(Vec<ServerSubmission>),
     /// The values of some trials. The worker waits for the next job.
     Measured(Vec<Option<u32>>),
     /// Nothing came of it.
@@ -58,7 +62,7 @@ pub enum News {
 /// The grades of a class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct GradeSheet {
-    /// The heads of the columns, and a row for each file. The first column is the file, and the third its points.
+    /// The heads of the columns, and a row for each file.
     pub rows: Vec<Vec<String>>,
     /// A summary, and then warnings and statistics.
     pub remarks: Vec<String>,
@@ -67,6 +71,8 @@ pub struct GradeSheet {
     pub most: u32,
     /// Where students have done a lesson like this one.
     pub addresses: Vec<String>,
+    /// The points of each file, for a platform's gradebook.
+    pub marks: Vec<Mark>,
 }
 
 impl News {

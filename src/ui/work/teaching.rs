@@ -3,7 +3,7 @@
 use super::news::{GradeSheet, News};
 use super::open::bytes_from;
 use crate::explore::sheet::AnswerSheet;
-use crate::grading::{ARCHIVE_MAX, Class, servers};
+use crate::grading::{ARCHIVE_MAX, Class, ClassFile, servers};
 use crate::i18n::{Said, say};
 use crate::learn::lesson::{judge_presented, parse_presented};
 use crate::sim::notation::Pattern;
@@ -43,33 +43,25 @@ pub fn grade(
             tell(News::Reading { percent: percent as u32 });
         }
     };
-    match files {
-        [archive] if archive.name().to_lowercase().ends_with(".zip") => {
-            let added = read(archive).and_then(|bytes| class.add_archive(&bytes, &progress));
-            added.map_err(|why| about(&archive.name(), why.into()))?;
-        }
-        _ => {
-            for (done, file) in files.iter().enumerate() {
-                progress(100 * done / files.len());
-                class.add(&file.name(), file.size() as u64, &|| read(file))?;
-            }
-        }
-    }
+    let listed: Vec<_> =
+        files.iter().map(|file| ClassFile::dropped(&file.name(), file.size() as u64)).collect();
+    class.add_files(&listed, &|at| read(&files[at]), &progress)?;
     let remarks = [vec![class.summary().into()], class.warnings(), class.statistics()].concat();
     let (rows, most) = (class.table(), class.most_points());
     Ok(News::Graded(Box::new(GradeSheet {
         rows,
         remarks,
+        marks: class.marks(),
         title: class.title,
         most,
         addresses: class.addresses,
     })))
 }
 
-/// [`servers::find`], as a table. Nothing is run.
+/// Extracts the students' servers from the files. Nothing is run.
 pub fn servers(files: &[File]) -> Result<News, String> {
     let sizes: Vec<_> = files.iter().map(|file| (file.name(), file.size() as u64)).collect();
-    Ok(News::Table(servers::find(&sizes, &|at| read(&files[at]))?, Vec::new()))
+    Ok(News::Servers(servers::find(&sizes, &|at| read(&files[at]))?))
 }
 
 fn read(file: &File) -> Result<Vec<u8>, Said> {

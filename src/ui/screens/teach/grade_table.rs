@@ -1,6 +1,6 @@
 //! A table of grades, and the buttons that save it as a workbook or for a learning platform.
 
-use crate::grading::{Gradebook, Mark, Platform, SUMMARY_COLUMNS, workbook};
+use crate::grading::{Gradebook, Platform, SUMMARY_COLUMNS, workbook};
 use crate::i18n::say;
 use crate::ui::browser::files;
 use crate::ui::pieces::button::button;
@@ -22,13 +22,10 @@ pub fn results(sheet: &GradeSheet) -> Html {
     })];
 
     let mut remarks = Vec::new();
-    let marks: Vec<Mark> = sheet.rows[1..]
-        .iter()
-        .map(|row| Mark { file: row[0].clone(), whole_path: row[0].clone(), points: row[2].parse().ok() })
-        .collect();
+
     for platform in Platform::ALL {
         let Gradebook { csv, students, left_out, .. } =
-            Gradebook::new(platform, &sheet.title, sheet.most, &marks);
+            Gradebook::new(platform, &sheet.title, sheet.most, &sheet.marks);
         if students > 0 {
             let (label, name) =
                 (say!("grade-save-for", platform = platform.name()), format!("{}.csv", platform.name()));

@@ -1,7 +1,8 @@
 //! Grades the servers of a class. Each runs through all stages in a sandbox of its own, once the teacher asks for it.
 
 use super::grade_table::results;
-use crate::grading::servers::Language;
+use crate::grading::Mark;
+use crate::grading::servers::ServerSubmission;
 use crate::i18n::{self, say};
 use crate::ui::pieces::job::use_job;
 use crate::ui::pieces::markup::{around, element};
@@ -17,7 +18,7 @@ use wavetank_guest::jobs::{self, Reply};
 use web_sys::File;
 use yew::prelude::*;
 
-/// What the table needs.
+/// The properties of [`ServerGrades`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ServerGradesProps {
     /// The files of the class.
@@ -27,82 +28,111 @@ pub struct ServerGradesProps {
 /// The sandbox of the server that is being graded. The grading ends when this is dropped.
 type Running = RefCell<Option<Sandbox>>;
 
-/// How many stages pass, and why the next one does not. There is no number if the page is at fault.
-fn outcome(reply: Result<Reply, Stop>, reached: Stage) -> (String, String) {
-    match reply {
-        Ok(Reply::Failed(report)) => ((report.stage as u8 - 1).to_string(), report.verdict.sentence),
-        Ok(Reply::Passed(_)) => (Stage::ALL.len().to_string(), String::new()),
-        Err(Stop::Code(why, _)) => ((reached as u8 - 1).to_string(), why),
-        Err(Stop::Page(why)) => (String::new(), say!("grade-not-graded", why).into()),
-        Ok(Reply::Watched(_)) | Err(Stop::Closed) => Default::default(),
+/// The result of testing one student's server.
+#[derive(Clone, Default)]
+struct ServerScore {
+    /// `None` if the server could not be tested.
+    stages_passed: Option<u32>,
+    notes: String,
+}
+
+impl ServerScore {
+    fn not_graded(why: &str) -> ServerScore {
+        ServerScore { stages_passed: None, notes: say!("grade-not-graded", why).into() }
+    }
+
+    /// `reached` is the last stage that began, in which a server that crashed or hung has failed.
+    fn from_reply(reply: Result<Reply, Stop>, reached: Stage) -> ServerScore {
+        let (passed, notes) = match reply {
+            Ok(Reply::Failed(report)) => (report.stage as u32 - 1, report.verdict.sentence),
+            Ok(Reply::Passed(_)) => (Stage::ALL.len() as u32, String::new()),
+            Err(Stop::Code(why, _)) => (reached as u32 - 1, why),
+            Err(Stop::Page(why)) => return ServerScore::not_graded(&why),
+            Ok(Reply::Watched(_)) | Err(Stop::Closed) => return ServerScore::default(),
+        };
+        ServerScore { stages_passed: Some(passed), notes }
     }
 }
 
-/// Grades the rows of `servers::find`, and shows the table after each.
+/// Tests the servers in turn, and shows the scores after each.
 async fn grade(
-    found: Vec<Vec<String>>,
+    found: Vec<ServerSubmission>,
     running: std::rc::Weak<Running>,
-    show: UseStateSetter<Vec<Vec<String>>>,
+    show: UseStateSetter<Vec<ServerScore>>,
 ) {
-    let head = ["file", "student", "stages", "language", "notes"];
-    let mut table = vec![head.map(|column| say!("grade-server-column", column).into()).to_vec()];
+    let mut scores = Vec::new();
     let loaded = scripts::load().await;
-    for row in found {
-        let [file, student, language, code] = &row[..] else { continue };
-        let (stages, notes) = match (Language::named(language), &loaded, running.upgrade()) {
+    for submission in found {
+        let score = match (&submission.server, &loaded, running.upgrade()) {
             (_, _, None) => return,
-            (None, ..) => outcome(Err(Stop::Page(code.clone())), Stage::Vote),
-            (_, Err(why), _) => outcome(Err(Stop::Page(why.clone())), Stage::Vote),
-            (Some(language), _, Some(running)) => {
-                let sandbox = Sandbox::new(language);
+            (Err(why), ..) | (_, Err(why), _) => ServerScore::not_graded(why),
+            (Ok(server), _, Some(running)) => {
+                let sandbox = Sandbox::new(server.language);
                 let reached = Rc::new(Cell::new(Stage::Vote));
-                let told = Rc::clone(&reached);
-                let reply = sandbox
-                    .begin(code, &jobs::Job::Test(Stage::ALL.into()), move |(stage, _)| told.set(stage));
+                let current = Rc::clone(&reached);
+                let job = jobs::Job::Test(Stage::ALL.into());
+                let reply = sandbox.begin(&server.code, &job, move |(stage, _)| current.set(stage));
                 running.replace(Some(sandbox));
+                // Only the dialog may keep the sandbox alive, so that closing it stops the test.
                 drop(running);
-                let (stages, why) = outcome(reply.await, reached.get());
-                let taken = scripts::taken_parts(code);
-                let taken =
-                    (!taken.is_empty()).then(|| say!("grade-server-parts", stages = i18n::all(taken)));
-                (stages, format!("{} {why}", taken.map(String::from).unwrap_or_default()).trim().into())
+
+                let mut score = ServerScore::from_reply(reply.await, reached.get());
+                let taken = scripts::taken_parts(&server.code);
+                if !taken.is_empty() {
+                    let note = say!("grade-server-parts", stages = i18n::all(taken));
+                    score.notes = format!("{note} {}", score.notes);
+                }
+                score
             }
         };
-        table.push(vec![file.clone(), student.clone(), stages, language.clone(), notes]);
-        show.set(table.clone());
+        scores.push(score);
+        show.set(scores.clone());
     }
     running.upgrade().inspect(|running| drop(running.take()));
 }
 
-/// The table so far, with a row for each server that has not been run, so that no export omits one.
-fn with_waiting(table: &[Vec<String>], found: &[Vec<String>]) -> GradeSheet {
-    let why = say!("grade-not-graded", why = say!("grade-waiting")).to_string();
-    let waiting = found.iter().skip(table.len().saturating_sub(1));
-    let waiting =
-        waiting.map(|row| vec![row[0].clone(), row[1].clone(), String::new(), row[2].clone(), why.clone()]);
-    let rows = table.iter().cloned().chain(waiting).collect();
-    GradeSheet { rows, title: "Raft".into(), most: Stage::ALL.len() as u32, ..GradeSheet::default() }
+/// Builds the table. Servers without a score yet get a row too, so that no export omits one.
+fn build_sheet(scores: &[ServerScore], found: &[ServerSubmission]) -> GradeSheet {
+    let head = ["file", "student", "stages", "language", "notes"];
+    let mut rows = vec![head.map(|column| String::from(say!("grade-server-column", column))).to_vec()];
+    let mut marks = Vec::new();
+    let waiting = ServerScore::not_graded(&say!("grade-waiting").to_string());
+
+    for (at, ServerSubmission { file, student, server }) in found.iter().enumerate() {
+        let score = scores.get(at).unwrap_or(&waiting);
+        let stages = score.stages_passed.map(|passed| passed.to_string()).unwrap_or_default();
+        let language = server.as_ref().map_or("", |server| server.language.name);
+        rows.push(vec![file.clone(), student.clone(), stages, language.into(), score.notes.trim().into()]);
+        marks.push(Mark { file: file.clone(), whole_path: file.clone(), points: score.stages_passed });
+    }
+    GradeSheet { rows, marks, title: "Raft".into(), most: Stage::ALL.len() as u32, ..GradeSheet::default() }
 }
 
-/// The servers in these files, and their grades.
+/// Finds the servers in the files, and shows their grades with a button that starts and stops the tests.
 #[component]
 pub fn ServerGrades(props: &ServerGradesProps) -> Html {
     let news = use_job(Job::Servers, props.files.clone());
-    let (table, running) = (use_state(Vec::new), use_state(|| None::<Rc<Running>>));
-    let (clear, stop) = (table.setter(), running.setter());
+    let scores = use_state(Vec::new);
+    let running = use_state(|| None::<Rc<Running>>);
+    let clear = scores.setter();
+    let stop = running.setter();
     use_effect_with(props.files.clone(), move |_| {
         stop.set(None);
         clear.set(Vec::new());
     });
+
     let found = match &*news {
-        News::Table(found, _) => found.clone(),
+        News::Servers(found) => found.clone(),
         News::Failed(why) => return around("p", "trouble", why.clone().into()),
         _ => return element("p", &say!("grade-working").to_string()),
     };
-    let (done, all) = (table.len().saturating_sub(1), found.len());
+    let done = scores.len();
+    let all = found.len();
     let is_running = running.is_some() && done < all;
-    let sheet = with_waiting(&table, &found);
-    let (show, toggled) = (table.setter(), running.setter());
+    let sheet = build_sheet(&scores, &found);
+
+    let show = scores.setter();
+    let toggled = running.setter();
     let onclick = move |_: MouseEvent| {
         let running = (!is_running).then(Rc::<Running>::default);
         if let Some(running) = &running {
