@@ -1,6 +1,8 @@
 //! The messages that the web worker sends to the page: progress and results.
 
 use crate::check::Property;
+use crate::grading::Mark;
+use crate::grading::servers::ServerSubmission;
 use crate::import::View;
 use crate::timeline::{Caption, Recording};
 use serde::{Deserialize, Serialize};
@@ -39,10 +41,12 @@ pub enum News {
     Opened(Vec<View>),
     /// A lesson's errors, with their line numbers.
     Lesson(Vec<(usize, String)>),
-    /// Rows of texts, and remarks on them: an answer sheet, or the servers of a class.
+    /// Rows of texts, and remarks on them: an answer sheet.
     Table(Vec<Vec<String>>, Vec<String>),
     /// The grades of a class.
     Graded(Box<GradeSheet>),
+    /// The servers in the files of a class.
+    Servers(Vec<ServerSubmission>),
     /// The values of some trials. The worker waits for the next job.
     Measured(Vec<Option<u32>>),
     /// The job failed, with this message.
@@ -52,7 +56,7 @@ pub enum News {
 /// The grades of a class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct GradeSheet {
-    /// The heads of the columns, and a row for each file. The first column is the file, and the third its points.
+    /// The heads of the columns, and a row for each file.
     pub rows: Vec<Vec<String>>,
     /// A summary, and then warnings and statistics.
     pub remarks: Vec<String>,
@@ -61,6 +65,8 @@ pub struct GradeSheet {
     pub most: u32,
     /// The URLs at which students took a matching lesson.
     pub addresses: Vec<String>,
+    /// The points of each file, for a platform's gradebook.
+    pub marks: Vec<Mark>,
 }
 
 impl News {
