@@ -15,7 +15,7 @@
 //! assert!(next.node.id() != first && run.violations().is_empty());
 //! ```
 //!
-//! Start with [`timeline::Run`]. It steps a [`sim::World`] of [`raft::Node`]s, has a [`check::Checker`] look at every event, and
+//! Start with [`timeline::Run`]. It steps a [`sim::World`] of [`raft::Node`]s, has a [`check::PropertyChecker`] look at every event, and
 //! keeps the [`timeline::Recording`] from which it replays.
 //!
 //! | to | use |
@@ -37,6 +37,8 @@
 
 #![forbid(unsafe_code)]
 #![warn(missing_docs)]
+
+mod compat;
 
 #[doc(inline)]
 pub use {
@@ -61,9 +63,8 @@ pub mod explain {
     #[doc(inline)]
     pub use wavetank_explain::explain::*;
 
-    // Paths of version 0.1.
     #[doc(hidden)]
-    pub use crate::export::{Telling, in_words};
+    pub use crate::compat::explain::*;
 }
 
 /// A run as data: its world and checker, its trace, its recording and its branches. [`Run`](timeline::Run) is the way in.
@@ -71,23 +72,9 @@ pub mod timeline {
     #[doc(inline)]
     pub use wavetank_sim::timeline::*;
 
-    // Paths of version 0.1.
     #[doc(hidden)]
-    pub use crate::{export, layout::diagram};
-
-    /// Roles, terms and landmarks of a whole run, by time.
-    pub mod tape {
-        #[doc(inline)]
-        pub use wavetank_sim::timeline::tape::*;
-
-        #[doc(hidden)]
-        pub use crate::layout::tape::*;
-    }
+    pub use crate::compat::timeline::{diagram, export, tape};
 }
 
-// Names of version 0.1.
 #[doc(hidden)]
-pub use {
-    collections as order, export as formats, file_type as recognise, i18n as words, import as foreign,
-    js as simulation, layout as pictures,
-};
+pub use compat::root::*;

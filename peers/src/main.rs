@@ -45,7 +45,8 @@ fn main() -> ExitCode {
             }
         }
         (Some("figure2"), Ok(steps)) => {
-            let steps = steps.map_or(search_cross_check::STEPS[1], |steps| u32::try_from(steps).unwrap_or(u32::MAX));
+            let steps =
+                steps.map_or(search_cross_check::STEPS[1], |steps| u32::try_from(steps).unwrap_or(u32::MAX));
             if !search_cross_check::run(steps) {
                 return ExitCode::FAILURE;
             }

@@ -7,7 +7,7 @@ use stateright::Checker;
 use stateright::Model;
 use stateright::actor::Network;
 use std::time::Instant;
-use wavetank::explore::{Bounds, Ended, Grain, Search, search};
+use wavetank::explore::{Granularity, SearchBounds, SearchConfig, StopReason, search};
 
 #[allow(dead_code, clippy::all)]
 mod stateright_raft {
@@ -58,7 +58,7 @@ fn timed(search: impl FnOnce() -> u64) -> (u64, f64) {
 
 /// Runs our search. Logs hold one entry per server, since each of stateright's servers proposes one command.
 fn our_search(threads: usize) -> u64 {
-    let bounds = Bounds {
+    let bounds = SearchBounds {
         term_max: 1000,
         log_max: u64::from(SERVERS),
         restarts_max: 0,
@@ -68,16 +68,16 @@ fn our_search(threads: usize) -> u64 {
         misled_max: 0,
     };
     let goal = "violated".parse().expect("it is a goal");
-    let within = Search {
+    let within = SearchConfig {
         bounds,
         steps_max: STEPS,
         threads,
         symmetry: false,
         bytes_max: 8 << 30,
-        ..Search::new(SERVERS, Grain::Message, goal)
+        ..SearchConfig::new(SERVERS, Granularity::Message, goal)
     };
     let found = search(&within, |_| true);
-    assert_eq!((found.run, found.ended), (None, Ended::Steps));
+    assert_eq!((found.run, found.ended), (None, StopReason::Steps));
     found.progress.states
 }
 

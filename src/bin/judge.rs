@@ -6,25 +6,25 @@ use std::cell::{Cell, RefCell};
 use std::time::Duration;
 use wasm_bindgen::prelude::*;
 use wavetank_base::i18n::{self, say};
-use wavetank_guest::jobs::{Done, Job};
-use wavetank_guest::{Program, Suite};
+use wavetank_guest::page_jobs::{JudgeJob, JudgeProgress};
+use wavetank_guest::{GuestProgram, GuestTestSuite};
 
 /// The real time that one step may take. The sandbox enforces it.
 const STEP_LIMIT: Duration = Duration::from_secs(2);
 
 thread_local! {
     /// The `ask` and `progress` callbacks of the current job. JavaScript's functions can't be part of a
-    /// [`Program`].
+    /// [`GuestProgram`].
     static CALLBACKS: RefCell<Option<(Function, Function)>> = const { RefCell::new(None) };
-    static LAST_TOLD: Cell<Option<Done>> = const { Cell::new(None) };
+    static LAST_PROGRESS: Cell<Option<JudgeProgress>> = const { Cell::new(None) };
     /// The test suite outlives a job, so that a later job can continue the run that the learner is watching.
-    static SUITE: Suite<'static> = Suite::new(&|| Ok(Box::new(Learner)), STEP_LIMIT, 1).stopping_early();
+    static SUITE: GuestTestSuite<'static> = GuestTestSuite::new(&|| Ok(Box::new(LearnerProgram)), STEP_LIMIT, 1).stopping_early();
 }
 
 /// The learner's server, reached through the `ask` callback.
-struct Learner;
+struct LearnerProgram;
 
-impl Program for Learner {
+impl GuestProgram for LearnerProgram {
     fn ask(&mut self, line: &str) -> Result<String, String> {
         let answer = CALLBACKS.with_borrow(|callbacks| {
             callbacks.as_ref()?.0.call1(&JsValue::NULL, &line.into()).ok()?.as_string()
@@ -33,8 +33,8 @@ impl Program for Learner {
     }
 }
 
-fn tell(done: Done) {
-    if LAST_TOLD.replace(Some(done)) != Some(done) {
+fn report_progress(done: JudgeProgress) {
+    if LAST_PROGRESS.replace(Some(done)) != Some(done) {
         let json = serde_json::to_string(&done).unwrap_or_default();
         CALLBACKS
             .with_borrow(|callbacks| callbacks.as_ref().map(|it| it.1.call1(&JsValue::NULL, &json.into())));
@@ -48,10 +48,10 @@ fn tell(done: Done) {
 /// When the job can't be read.
 #[wasm_bindgen]
 pub fn work(job: &str, words: &str, ask: Function, progress: Function) -> Result<String, JsError> {
-    i18n::speak(words);
-    let job: Job = serde_json::from_str(job)?;
+    i18n::set_catalogue(words);
+    let job: JudgeJob = serde_json::from_str(job)?;
     CALLBACKS.set(Some((ask, progress)));
-    Ok(serde_json::to_string(&SUITE.with(|suite| job.run(suite, &tell)))?)
+    Ok(serde_json::to_string(&SUITE.with(|suite| job.run(suite, &report_progress)))?)
 }
 
 fn main() {}

@@ -20,17 +20,17 @@
 //! | `screens` | Explore, Learn, Write your own, experiments, teaching and imports |
 //! | `page` | the root component, routing, the keyboard and startup |
 
-mod acts;
 mod browser;
+mod commands;
 mod export;
+mod jobs;
+mod labels;
 mod page;
 mod panels;
 mod picture;
-mod pieces;
 mod runs;
 mod screens;
 mod state;
-mod words;
-mod work;
+mod widgets;
 
-pub use page::start::start;
+pub use page::startup::start;

@@ -1,6 +1,6 @@
 //! Every command rejects bad input with exit code 2, and says what was wrong, where, and what to do.
 
-use super::{BROKEN, HOLDS, Said, ends, file, folder, wavetank};
+use super::{BROKEN, CommandOutput, HOLDS, expect_exit, file, folder, wavetank};
 use std::fs::{self, File};
 
 /// Arguments, and the expected parts of the error. `@name` is a file in the test's folder, and `!` a valid
@@ -193,14 +193,14 @@ fn what_makes_no_sense_is_told_and_ends_with_2() {
         ("forever.json", change("\"atUs\": 5330000", "\"atUs\": 18446744073709551615")),
         ("state.json", change("\"start\": \"empty\"", "\"start\": {\"state\": \"S2:L1\"}")),
         ("paper.json", change("\"noop\"", "\"paper\": true, \"noop\"")),
-        ("trace.ndjson", ends(&["export", &file(HOLDS), "--to", "trace", "--until", "1s"], 0)),
-        ("hunt.json", ends(&["fuzz", "--seeds", "0..1", "--length", "1s", "--json"], 0)),
-        ("way.json", ends(&["reach", "S1:L1 / S2:F1 / S3:F0", "--json"], 0)),
+        ("trace.ndjson", expect_exit(&["export", &file(HOLDS), "--to", "trace", "--until", "1s"], 0)),
+        ("hunt.json", expect_exit(&["fuzz", "--seeds", "0..1", "--length", "1s", "--json"], 0)),
+        ("way.json", expect_exit(&["reach", "S1:L1 / S2:F1 / S3:F0", "--json"], 0)),
         ("longer.json", change("\"atUs\": 5330000", "\"atUs\": 7200000001")),
-        ("history.json", ends(&["export", &file(HOLDS), "--to", "history"], 0)),
-        ("half.json", ends(&["export", &file(HOLDS), "--to", "history"], 0)[..600].to_string()),
-        ("log.shiviz", ends(&["export", &file(HOLDS), "--to", "shiviz"], 0)),
-        ("words.txt", ends(&["export", &file(HOLDS), "--to", "words"], 0)),
+        ("history.json", expect_exit(&["export", &file(HOLDS), "--to", "history"], 0)),
+        ("half.json", expect_exit(&["export", &file(HOLDS), "--to", "history"], 0)[..600].to_string()),
+        ("log.shiviz", expect_exit(&["export", &file(HOLDS), "--to", "shiviz"], 0)),
+        ("words.txt", expect_exit(&["export", &file(HOLDS), "--to", "words"], 0)),
         ("jepsen.edn", "{:process 0, :type :invoke, :f :write, :value 1, :time 10, :index 0}\n".into()),
         ("etcd.ndjson", "{\"tag\":\"trace\",\"event\":{\"name\":\"InitState\",\"nid\":\"1\"}}\n".into()),
         ("package.json", "{\"name\":\"x\",\"version\":\"1.0.0\"}".into()),
@@ -225,7 +225,7 @@ fn what_makes_no_sense_is_told_and_ends_with_2() {
         };
         let arguments: Vec<String> = line.split_whitespace().map(place).collect();
         let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-        let Said { code, out, err } = wavetank(&arguments);
+        let CommandOutput { code, out, err } = wavetank(&arguments);
         assert_eq!((code, out.as_str()), (2, ""), "{line}: {err}");
         let missing = expected.iter().filter(|expected| !err.contains(**expected));
         wrong.extend(missing.map(|expected| format!("{line}: ‘{expected}’ is not in\n{err}")));
@@ -240,7 +240,8 @@ fn what_makes_no_sense_is_told_and_ends_with_2() {
 #[test]
 fn a_find_that_can_not_be_written_is_still_told() {
     let hunt = ["fuzz", "--seeds", "0..9", "--length", "5s", "--off", "commitAfterQuorum"];
-    let Said { code, out, err } = wavetank(&[&hunt[..], &["--out", "/no/such/folder/x.json"]].concat());
+    let CommandOutput { code, out, err } =
+        wavetank(&[&hunt[..], &["--out", "/no/such/folder/x.json"]].concat());
     assert_eq!(code, 2);
     assert!(out.contains("To repeat it: wavetank fuzz") && err.contains("can't be written"), "{out}{err}");
     assert_eq!(wavetank(&["run", &file(BROKEN), "--trace", "/no/such/x.ndjson"]).code, 2);

@@ -3,7 +3,7 @@
 #[path = "../../src/bin/wavetank/campaign/watchdog.rs"]
 mod watchdog;
 
-use super::{Said, command, ends, folder, said, wavetank};
+use super::{CommandOutput, command, decode_output, expect_exit, folder, wavetank};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,9 +11,9 @@ use std::process::{Command, Stdio};
 use std::sync::mpsc::channel;
 use std::time::Duration;
 use watchdog::{AbortReason, Watchdog};
-use wavetank::explore::Fingerprint;
+use wavetank::explore::ViolationFingerprint;
 use wavetank::raft::Rule;
-use wavetank::timeline::{Document, Run};
+use wavetank::timeline::{Run, RunDocument};
 
 /// The arguments shared by these tests' campaigns. Some of their runs violate a property, in different ways.
 const RUNS: [&str; 10] = [
@@ -31,7 +31,7 @@ const RUNS: [&str; 10] = [
 const SEEDS: u64 = 60;
 
 /// Runs one shard of the test campaign.
-fn shard(folder: &Path, shard: &str, more: &[&str]) -> Said {
+fn shard(folder: &Path, shard: &str, more: &[&str]) -> CommandOutput {
     let seeds = format!("0..{SEEDS}");
     let folder = folder.to_str().unwrap();
     wavetank(&[&RUNS[..], &["--seeds", &seeds, "--shard", shard, "--out-dir", folder], more].concat())
@@ -40,7 +40,7 @@ fn shard(folder: &Path, shard: &str, more: &[&str]) -> Said {
 #[track_caller]
 fn does(folder: &Path, of: u64, shards: impl IntoIterator<Item = u64>) {
     for number in shards {
-        let Said { code, out, err } = shard(folder, &format!("{number}/{of}"), &[]);
+        let CommandOutput { code, out, err } = shard(folder, &format!("{number}/{of}"), &[]);
         assert_eq!((code, err.as_str()), (0, ""), "{out}");
     }
 }
@@ -50,7 +50,7 @@ fn merged(folders: &[&Path]) -> (i32, Value) {
     let paths: Vec<&str> = folders.iter().map(|folder| folder.to_str().unwrap()).collect();
     let finds = folders[0].join("finds");
     let more = ["--json", "--replays", "300", "--out-dir", finds.to_str().unwrap()];
-    let Said { code, out, err } = wavetank(&[&["merge"], &paths[..], &more].concat());
+    let CommandOutput { code, out, err } = wavetank(&[&["merge"], &paths[..], &more].concat());
     assert_eq!(err, "");
     (code, serde_json::from_str(&out).unwrap())
 }
@@ -81,7 +81,7 @@ fn shards_come_to_what_one_run_over_all_seeds_comes_to() {
     assert_eq!((code, &line["format"], &line["shards"]), (1, &json!("wavetank-merge"), &json!(7)));
     assert_eq!(line["missing"], json!([]));
     let seeds = format!("0..{SEEDS}");
-    let whole = ends(&[&RUNS[..], &["--seeds", &seeds, "--all", "--json"]].concat(), 0);
+    let whole = expect_exit(&[&RUNS[..], &["--seeds", &seeds, "--all", "--json"]].concat(), 0);
     let whole: Value = serde_json::from_str(&whole).unwrap();
     assert_eq!(sums(&line), sums(&whole));
     let found: u64 = finds(&line).iter().map(|(_, runs, _)| runs).sum();
@@ -100,10 +100,10 @@ fn a_find_is_one_small_run_that_opens_and_fails_as_the_long_one_does() {
     for (find, large) in finds.iter().zip(shard["sums"]["finds"].as_array().unwrap()) {
         assert_eq!(find["what"], large["what"]);
         let text = fs::read_to_string(find["file"].as_str().unwrap()).unwrap();
-        let recording = Document::from_text(&text).unwrap().branches.remove(0).recording;
+        let recording = RunDocument::from_text(&text).unwrap().branches.remove(0).recording;
         assert!(recording.actions.len() <= large["recording"]["actions"].as_array().unwrap().len());
         let run = Run::replay(&recording).unwrap();
-        let like = Fingerprint::of(&recording, &run.violations()[0]);
+        let like = ViolationFingerprint::of(&recording, &run.violations()[0]);
         assert_eq!(json!({ "violation": like }), find["what"]);
         assert!(
             [Rule::LogSurvivesCrash, Rule::OneVotePerTerm].map(Some).contains(&like.rule)
@@ -137,9 +137,9 @@ fn missing_shards_are_told_as_ranges_and_a_finished_one_is_not_done_again() {
     let clean = super::folder("campaign_missing_clean");
     let hunt =
         ["fuzz", "--seeds", "0..4", "--length", "1s", "--shard", "1/2", "--out-dir", clean.to_str().unwrap()];
-    ends(&hunt, 0);
+    expect_exit(&hunt, 0);
     assert_eq!(merged(&[&clean]).0, 3);
-    ends(&hunt.map(|word| if word == "1/2" { "2/2" } else { word }), 0);
+    expect_exit(&hunt.map(|word| if word == "1/2" { "2/2" } else { word }), 0);
     assert_eq!(merged(&[&clean]).0, 0);
 }
 
@@ -190,7 +190,7 @@ fn two_workers_of_one_shard_count_nothing_twice() {
         [&RUNS[..], &["--seeds", &seeds, "--save-every", "5ms", "--out-dir", folder.to_str().unwrap()]];
     let start = || command(&words.concat()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     for worker in [start(), start(), start()] {
-        let Said { code, err, .. } = said(worker.wait_with_output().unwrap());
+        let CommandOutput { code, err, .. } = decode_output(worker.wait_with_output().unwrap());
         assert_eq!((code, err.as_str()), (0, ""));
     }
     let path = folder.join("shard-1-of-1.json");
@@ -207,7 +207,7 @@ fn on_a_full_disk_the_last_whole_file_stays_and_is_gone_on_from() {
     let mut full = Command::new("sh");
     full.args(["-c", script, "sh", env!("CARGO_BIN_EXE_wavetank")]).args(RUNS);
     full.args(["--threads", "1", "--save-every", "1ms", "--seeds", &seeds, "--out-dir"]).arg(&folder);
-    let Said { code, err, .. } = said(full.output().unwrap());
+    let CommandOutput { code, err, .. } = decode_output(full.output().unwrap());
     assert_eq!(code, 2, "{err}");
     assert!(
         err.contains("shard-1-of-1.json: can't be written (") && err.contains("Free some space"),
@@ -233,7 +233,8 @@ fn a_shard_that_is_there_twice_counts_once_and_seeds_shared_in_part_are_refused(
     // Divide the same seeds differently: shard 2/2 overlaps shard 2/3.
     let three = folder("campaign_overlapping");
     does(&three, 2, [2]);
-    let Said { code, err, .. } = wavetank(&["merge", two.to_str().unwrap(), three.to_str().unwrap()]);
+    let CommandOutput { code, err, .. } =
+        wavetank(&["merge", two.to_str().unwrap(), three.to_str().unwrap()]);
     assert_eq!(code, 2);
     assert!(err.contains("have both run the seeds 30..40") && err.contains("Remove one of them"), "{err}");
 }
@@ -257,14 +258,14 @@ fn a_shard_of_another_version_or_of_other_runs_is_refused() {
         assert_ne!(changed, text, "{field}");
         fs::write(&path, &changed).unwrap();
         let merge = wavetank(&["merge", folder.to_str().unwrap()]);
-        for Said { code, err, .. } in [merge, shard(&folder, "2/2", &[])] {
+        for CommandOutput { code, err, .. } in [merge, shard(&folder, "2/2", &[])] {
             assert_eq!(code, 2, "{other}");
             assert!(err.contains("shard-2-of-2.json") && err.contains(expected), "{err}");
         }
         assert_eq!(fs::read_to_string(&path).unwrap(), changed, "it stays as it is");
     }
     fs::write(&path, &text).unwrap();
-    let Said { code, err, .. } = wavetank(
+    let CommandOutput { code, err, .. } = wavetank(
         &[&RUNS[..], &["--seeds", "5..9", "--shard", "2/2", "--out-dir", folder.to_str().unwrap()]].concat(),
     );
     assert!(code == 2 && err.contains("the seeds are 0..60 there and 5..9 here"), "{err}");
@@ -279,7 +280,7 @@ fn a_truncated_shard_is_named_and_its_seeds_can_be_run_again() {
     let text = fs::read(&path).unwrap();
     for length in [0, 1, 100, text.len() / 2, text.len() - 3] {
         fs::write(&path, &text[..length]).unwrap();
-        for Said { code, err, .. } in
+        for CommandOutput { code, err, .. } in
             [wavetank(&["merge", folder.to_str().unwrap()]), shard(&folder, "1/2", &[])]
         {
             assert_eq!(code, 2);
@@ -312,7 +313,7 @@ fn a_run_that_takes_too_long_is_a_find_and_the_others_go_on() {
         "--out-dir",
         path,
     ];
-    let Said { code, out, err } = wavetank(&hunt);
+    let CommandOutput { code, out, err } = wavetank(&hunt);
     assert_eq!(code, 1, "{out}{err}");
     assert_eq!(err.matches("took longer than --run-limit").count(), 3, "{err}");
     let (_, line) = merged(&[&folder]);
@@ -327,7 +328,7 @@ fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
     let hunt = |more: &[&str]| wavetank(&[&["fuzz", "--seeds", "0..5", "--servers", "5"], more].concat());
     // No election starts within a millisecond.
     for out in [&["--out-dir", path][..], &[]] {
-        let Said { code, out, err } =
+        let CommandOutput { code, out, err } =
             hunt(&[&["--length", "1ms", "--ending", "never", "--canary"], out].concat());
         assert_eq!((code, out.as_str()), (2, ""));
         assert!(
@@ -336,7 +337,7 @@ fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
         );
     }
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
-    let Said { code, err, .. } =
+    let CommandOutput { code, err, .. } =
         hunt(&["--length", "5s", "--canary", "commitAfterQuorum", "--out-dir", path]);
     assert_eq!((code, err.as_str()), (0, ""));
     assert_eq!(read(&folder.join("shard-1-of-1.json"))["canary"], "commitAfterQuorum");
@@ -345,7 +346,7 @@ fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
 #[test]
 fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
     let seeds = |_| {
-        let line = ends(&["fuzz", "--budget", "300ms", "--length", "1s", "--json"], 0);
+        let line = expect_exit(&["fuzz", "--budget", "300ms", "--length", "1s", "--json"], 0);
         let line: Value = serde_json::from_str(&line).unwrap();
         let [from, to] = [0, 1].map(|end| line["seeds"][end].as_str().unwrap().parse::<u64>().unwrap());
         assert_eq!((to - from, &line["interrupted"]), (line["runs"].as_u64().unwrap(), &json!(false)));
@@ -355,11 +356,11 @@ fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
     let [one, two] = [0, 1].map(seeds);
     assert_ne!(one, two);
     // With `--seeds`, the output says how many are left.
-    let out = ends(&["fuzz", "--seeds", "0..100000000", "--budget", "300ms", "--length", "1s"], 3);
+    let out = expect_exit(&["fuzz", "--seeds", "0..100000000", "--budget", "300ms", "--length", "1s"], 3);
     assert!(out.contains("The time was up, with "), "{out}");
     let folder = folder("campaign_budget");
     let path: PathBuf = folder.join("shard-1-of-1.json");
-    ends(&["fuzz", "--budget", "300ms", "--length", "1s", "--out-dir", folder.to_str().unwrap()], 0);
+    expect_exit(&["fuzz", "--budget", "300ms", "--length", "1s", "--out-dir", folder.to_str().unwrap()], 0);
     let shard = read(&path);
     assert_eq!((&shard["campaign"], shard["end"].is_string()), (&Value::Null, true));
     assert_eq!(merged(&[&folder]).0, 0);

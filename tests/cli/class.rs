@@ -1,13 +1,13 @@
 //! `wavetank grade` on what learning platforms give to teachers: nobody is lost, and only work on this lesson counts.
 
-use super::{Said, file, folder, wavetank};
+use super::{CommandOutput, file, folder, wavetank};
 use rawzip::{CompressionMethod, ZipArchive, ZipArchiveWriter};
 use std::fs;
 use std::io::Write;
 use std::path::Path;
+use wavetank::learn::custom_lessons::{name_of, version_of};
 use wavetank::learn::lesson::parse_presented;
-use wavetank::learn::own::{name_of, version_of};
-use wavetank::learn::saved::Saved;
+use wavetank::learn::stored_progress::StoredProgress;
 
 pub(super) fn typed(name: &str) -> String {
     fs::read_to_string(file(&format!("tests/foreign/made/typed/{name}"))).unwrap()
@@ -20,7 +20,7 @@ pub(super) fn write(folder: &Path, name: &str, bytes: impl AsRef<[u8]>) -> Strin
     path.display().to_string()
 }
 
-fn grade(input: &str, more: &[&str]) -> Said {
+fn grade(input: &str, more: &[&str]) -> CommandOutput {
     wavetank(&[&["grade", input, "--assignment", &file("tests/foreign/made/typed/week5.md")], more].concat())
 }
 
@@ -39,7 +39,7 @@ pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
 
 /// The work in export.json, under another name of its lesson and with a student's name.
 fn work(lesson: &str, student: &str) -> String {
-    let mut saved = Saved::parse(&typed("export.json")).unwrap();
+    let mut saved = StoredProgress::parse(&typed("export.json")).unwrap();
     saved.record.lessons[0].lesson = lesson.into();
     saved.set_student(student);
     saved.to_file()

@@ -2,7 +2,7 @@
 
 use super::class::{typed, write};
 use super::guests::in_folder;
-use super::{BROKEN, command, file, folder, said};
+use super::{BROKEN, command, decode_output, file, folder};
 use std::fs::{self, File};
 use std::path::PathBuf;
 
@@ -65,7 +65,7 @@ fn a_dash_reads_standard_input() {
     ] {
         let mut command = command(&Vec::from_iter(line.split(' ')));
         command.current_dir(&folder).stdin(File::open(folder.join(input)).unwrap());
-        let output = said(command.output().unwrap());
+        let output = decode_output(command.output().unwrap());
         let text = output.out + &output.err;
         assert!(text.contains(expected), "{line}: {text}");
     }

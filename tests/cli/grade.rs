@@ -2,16 +2,16 @@
 
 use super::{file, folder, wavetank};
 use std::fs;
+use wavetank::learn::custom_lessons::name_of;
 use wavetank::learn::lesson::parse_presented;
-use wavetank::learn::own::name_of;
-use wavetank::learn::record::{Progress, Record};
+use wavetank::learn::progress::{CourseProgress, LessonProgress};
 
 #[test]
 fn a_folder_is_graded_and_what_cannot_be_is_named() {
     let folder = folder("grade");
-    let begun = |lesson: &str| Record {
-        lessons: vec![Progress { lesson: lesson.into(), ..Progress::default() }],
-        ..Record::default()
+    let begun = |lesson: &str| CourseProgress {
+        lessons: vec![LessonProgress { lesson: lesson.into(), ..LessonProgress::default() }],
+        ..CourseProgress::default()
     };
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap();
     let text = fs::read_to_string(file("static/lessons/en/votes.md")).unwrap();

@@ -1,6 +1,6 @@
 //! `wavetank new` and `wavetank test`, as a learner and a grader use them.
 
-use super::{Said, command, file, folder, said};
+use super::{CommandOutput, command, decode_output, file, folder};
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 pub const SOLUTION: &str = include_str!("../guest/solution.py");
 const HANDLER: &str = "    def on_request_vote(self, candidate: str, m: RequestVote) -> None:\n";
 
-pub fn in_folder(folder: &Path, words: &str) -> Said {
-    said(command(&words.split(' ').collect::<Vec<_>>()).current_dir(folder).output().unwrap())
+pub fn in_folder(folder: &Path, words: &str) -> CommandOutput {
+    decode_output(command(&words.split(' ').collect::<Vec<_>>()).current_dir(folder).output().unwrap())
 }
 
 /// A folder with the kit, and this as server.py.
@@ -41,7 +41,7 @@ fn a_starter_gets_a_first_verdict_and_is_never_overwritten() {
     for language in ["python", "javascript"] {
         let folder = folder(&format!("starter-{language}"));
         let advice = in_folder(&folder, &format!("new {language} raft")).out;
-        let Said { code, out, .. } =
+        let CommandOutput { code, out, .. } =
             in_folder(&folder, advice.trim_end().rsplit_once("wavetank ").unwrap().1);
         assert_eq!(code, 1);
         assert_says(
@@ -61,7 +61,7 @@ fn a_failure_is_the_same_every_time_and_goes_to_json_junit_and_a_run() {
     let test = |flags: &str| {
         in_folder(&folder, &format!("test --seed 3 --step-limit 60s {flags} -- python3 server.py"))
     };
-    let Said { code, out, .. } = test("--threads 1 --junit report.xml");
+    let CommandOutput { code, out, .. } = test("--threads 1 --junit report.xml");
     assert_eq!(code, 1);
     assert_says(
         &out,
@@ -82,7 +82,7 @@ fn a_failure_is_the_same_every_time_and_goes_to_json_junit_and_a_run() {
     let read = "import xml.etree.ElementTree as x; s = x.parse('report.xml').find('testsuite'); \
                 f = s.find('testcase/failure'); print(s.get('tests'), s.get('skipped'), f.get('type'), '<&' in f.text)";
     let parsed = Command::new("python3").args(["-c", read]).current_dir(&folder).output().unwrap();
-    assert_eq!(said(parsed).out, "7 6 oneVotePerTerm True\n");
+    assert_eq!(decode_output(parsed).out, "7 6 oneVotePerTerm True\n");
 
     fs::remove_file(folder.join("server.py")).unwrap();
     assert_says(&in_folder(&folder, "run failure.wavetank.json").out, &["One Vote"]);
@@ -163,7 +163,7 @@ fn a_program_that_breaks_the_protocol_gets_a_sentence() {
         ("while True: sys.stderr.write('noise')", "no answer within 2 s"),
     ];
     for (nth, (code, expected)) in cases.into_iter().enumerate() {
-        let Said { code, out, .. } =
+        let CommandOutput { code, out, .. } =
             in_folder(&bare(&format!("bare-{nth}"), code), "test --threads 1 -- python3 server.py");
         assert_eq!(code, 1, "{out}");
         assert_says(&out, &["In the start handler, when S1 starts", expected]);
@@ -205,7 +205,7 @@ fn no_process_is_left_behind() {
         if !signal.is_empty() {
             Command::new("sh").args(["-c", &format!("kill {signal} {}", test.id())]).status().unwrap();
         }
-        assert_eq!(said(test.wait_with_output().unwrap()).code, exit);
+        assert_eq!(decode_output(test.wait_with_output().unwrap()).code, exit);
         for pid in fs::read_to_string(folder.join("pids")).unwrap().split(' ') {
             let runs =
                 || fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| !stat.contains(") Z "));
@@ -223,7 +223,7 @@ mod slow {
         in_folder(&folder, "new js");
         fs::copy(file("tests/guest/solution.mjs"), folder.join("server.mjs")).unwrap();
         for stage in [2, 5, 6] {
-            let Said { code, out, .. } =
+            let CommandOutput { code, out, .. } =
                 in_folder(&folder, &format!("test --stage {stage} --step-limit 60s -- node server.mjs"));
             assert_eq!(code, 0, "{out}");
             assert_says(&out, &["passed (4", " drills"]);
@@ -241,7 +241,7 @@ mod slow {
         ];
         for (nth, (line, expected)) in cases.into_iter().enumerate() {
             let (source, number) = handler_with(line);
-            let Said { code, out, .. } =
+            let CommandOutput { code, out, .. } =
                 in_folder(&python(&format!("handler-{nth}"), &source), "test -- python3 server.py");
             assert_eq!(code, 1, "{out}");
             assert_says(
@@ -273,7 +273,7 @@ mod slow {
         assert_says(&shard(2).err, &["belongs to another campaign"]);
 
         fs::remove_file(folder.join("server.py")).unwrap();
-        let Said { code, out, .. } = in_folder(&folder, "merge c");
+        let CommandOutput { code, out, .. } = in_folder(&folder, "merge c");
         assert_eq!(code, 1);
         assert_says(&out, &["2 shards", "8 runs", "(truncateOnlyOnConflict)", "Found in storm"]);
         assert!(in_folder(&folder, "run c/truncateOnlyOnConflict.wavetank.json").code < 2);

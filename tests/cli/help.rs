@@ -2,7 +2,7 @@
 
 use super::file_arguments::create_inputs;
 use super::guests::in_folder;
-use super::{command, ends, file, said};
+use super::{command, decode_output, expect_exit, file};
 use std::fs;
 
 /// Returns the commands that a help lists, in its order.
@@ -13,19 +13,19 @@ fn list_commands(help: &str) -> Vec<&str> {
 
 #[test]
 fn every_command_is_in_a_group_and_is_completed() {
-    let help = ends(&["--help"], 0);
+    let help = expect_exit(&["--help"], 0);
     assert!(help.contains("\nTeach:\n  lesson ") && help.lines().all(|line| line.len() <= 80), "{help}");
     let mut grouped = list_commands(&help);
     grouped.push("help");
     grouped.sort_unstable();
 
-    let script = ends(&["completions", "bash"], 0);
+    let script = expect_exit(&["completions", "bash"], 0);
     let mut completed: Vec<&str> =
         script.lines().filter_map(|line| line.trim().strip_prefix("wavetank,")?.strip_suffix(')')).collect();
     completed.sort_unstable();
     assert_eq!(grouped, completed);
     for shell in ["zsh", "fish", "powershell"] {
-        assert!(ends(&["completions", shell], 0).contains("step-limit"), "{shell}");
+        assert!(expect_exit(&["completions", shell], 0).contains("step-limit"), "{shell}");
     }
 }
 
@@ -34,8 +34,11 @@ fn every_help_is_wrapped_and_its_examples_run() {
     let folder = create_inputs("examples");
     fs::create_dir(folder.join("logs")).unwrap();
     fs::copy(file("tests/foreign/ovsdb/replaced/a.db"), folder.join("logs/a.db")).unwrap();
-    let mut names: Vec<String> = list_commands(&ends(&["--help"], 0)).into_iter().map(String::from).collect();
-    names.extend(list_commands(&ends(&["lesson", "--help"], 0)).iter().map(|name| format!("lesson {name}")));
+    let mut names: Vec<String> =
+        list_commands(&expect_exit(&["--help"], 0)).into_iter().map(String::from).collect();
+    names.extend(
+        list_commands(&expect_exit(&["lesson", "--help"], 0)).iter().map(|name| format!("lesson {name}")),
+    );
 
     for name in names {
         let help = in_folder(&folder, &format!("{name} --help")).out;
@@ -53,7 +56,7 @@ fn every_help_is_wrapped_and_its_examples_run() {
                 ["merge" | "together", ..] => 3,
                 _ => 0,
             };
-            let output = said(command(&words).current_dir(&folder).output().unwrap());
+            let output = decode_output(command(&words).current_dir(&folder).output().unwrap());
             assert_eq!(output.code, expected, "{line}\n{}{}", output.out, output.err);
         }
     }

@@ -1,9 +1,11 @@
 //! The program needs no checkout: it has the lessons and the manual with it.
 
-use super::{Said, command, folder, said};
+use super::{CommandOutput, command, decode_output, folder};
 
-fn elsewhere(arguments: &[&str]) -> Said {
-    said(command(arguments).current_dir(folder(&format!("installed-{}", arguments.len()))).output().unwrap())
+fn elsewhere(arguments: &[&str]) -> CommandOutput {
+    decode_output(
+        command(arguments).current_dir(folder(&format!("installed-{}", arguments.len()))).output().unwrap(),
+    )
 }
 
 #[test]
@@ -37,7 +39,7 @@ fn built_in_lessons_and_the_manual_are_known_by_name() {
 #[test]
 fn a_sheet_is_printed_for_people_and_as_json() {
     let state = "S1:L4 1122224 / S2 1113 / S3 11222 / S4 1 / S5 112222";
-    let words = said(command(&["sheet", state]).output().unwrap()).out;
+    let words = decode_output(command(&["sheet", state]).output().unwrap()).out;
     for line in [
         "S5 can win, with the votes of S3, S4 and S5.",
         "Term 1, entry 2, on S1, S2, S3 and S5: safe.",
@@ -46,7 +48,7 @@ fn a_sheet_is_printed_for_people_and_as_json() {
         assert!(words.contains(line), "{line}\n{words}");
     }
     let json: serde_json::Value =
-        said(command(&["sheet", state, "--json"]).output().unwrap()).out.parse().unwrap();
+        decode_output(command(&["sheet", state, "--json"]).output().unwrap()).out.parse().unwrap();
     assert_eq!((&json["format"], &json["canOccur"]), (&"wavetank-sheet".into(), &true.into()));
     assert_eq!(
         json["elections"][2].to_string(),
@@ -54,7 +56,7 @@ fn a_sheet_is_printed_for_people_and_as_json() {
     );
     assert_eq!(json["entries"][0]["fate"], "safe");
     assert_eq!(json["repairs"][0]["requests"][0]["prevLogIndex"], 7);
-    let falling = said(command(&["sheet", "S1 21"]).output().unwrap());
+    let falling = decode_output(command(&["sheet", "S1 21"]).output().unwrap());
     assert!(falling.code == 0 && falling.out.contains("No.\n  S1's log is out of order"), "{}", falling.out);
-    assert_eq!(said(command(&["sheet", "S1:Q 12"]).output().unwrap()).code, 2);
+    assert_eq!(decode_output(command(&["sheet", "S1:Q 12"]).output().unwrap()).code, 2);
 }

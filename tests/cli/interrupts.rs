@@ -1,7 +1,7 @@
 //! After Ctrl-C at any moment, a command reports its progress and exits with 130. An output file is either
 //! unchanged or complete.
 
-use super::{HOLDS, Said, command, ends, file, folder, said, wavetank};
+use super::{CommandOutput, HOLDS, command, decode_output, expect_exit, file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
 use std::process::{Child, Command, Stdio};
@@ -35,18 +35,18 @@ fn press_ctrl_c(child: &Child) {
 }
 
 /// Runs a command, waits for `after`, and sends SIGINT `times` times.
-fn interrupted(arguments: &[&str], after: Duration, times: usize) -> Said {
+fn interrupted(arguments: &[&str], after: Duration, times: usize) -> CommandOutput {
     let mut command = command(arguments);
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command runs");
     wait_until_it_listens(&child);
     std::thread::sleep(after);
     (0..times).for_each(|_| press_ctrl_c(&child));
-    said(child.wait_with_output().expect("it ends"))
+    decode_output(child.wait_with_output().expect("it ends"))
 }
 
 /// Interrupts a command after growing delays. `look` checks each output, and returns whether it has partial
 /// results, which at least one must.
-fn at_many_moments(arguments: &[&str], look: impl Fn(Said) -> bool) {
+fn at_many_moments(arguments: &[&str], look: impl Fn(CommandOutput) -> bool) {
     let mut any = false;
     for moment in 0..MOMENTS_MAX {
         if moment >= MOMENTS && any {
@@ -70,7 +70,7 @@ fn a_search_says_how_far_it_came() {
     let out = out.to_str().unwrap();
     let endless =
         ["search", "--goal", "violated(ElectionSafety)", "--servers", "5", "--threads", "1", "--out", out];
-    at_many_moments(&endless, |Said { code, out: text, err }| {
+    at_many_moments(&endless, |CommandOutput { code, out: text, err }| {
         assert_eq!((code, err.as_str()), (130, ""), "{text}");
         assert_eq!(fs::read_to_string(out).unwrap(), "old");
         assert!(text.is_empty() || text.starts_with("Stopped by Ctrl-C. Not found within "), "{text}");
@@ -78,7 +78,7 @@ fn a_search_says_how_far_it_came() {
     });
     // A shortest run to this state takes a long search.
     let reach = ["reach", "S1:F3 1 / S2:F2 112 / S3:F3 113", "--shortest", "--json"];
-    at_many_moments(&reach, |Said { code, out, err }| {
+    at_many_moments(&reach, |CommandOutput { code, out, err }| {
         assert_eq!((code, err.as_str()), (130, ""), "{out}");
         if out.is_empty() {
             return false;
@@ -107,7 +107,7 @@ fn a_judgement_of_a_history_says_how_far_it_came() {
     let history = folder("interrupted_history").join("history.json");
     fs::write(&history, format!("[{}]", operations.join(",\n"))).unwrap();
     let endless = ["check-history", history.to_str().unwrap(), "--json"];
-    at_many_moments(&endless, |Said { code, out, err }| {
+    at_many_moments(&endless, |CommandOutput { code, out, err }| {
         assert_eq!((code, err.as_str()), (130, ""), "{out}");
         if out.is_empty() {
             return false;
@@ -127,7 +127,7 @@ fn a_hunt_has_the_sums_and_finds_of_the_runs_that_were_done() {
     let [found, kept] = ["found", "kept"].map(|name| folder.join(name).display().to_string());
     let rule = ["--off", "logSurvivesCrash", "--length", "3s", "--all", "--json"];
     let endless = [&["fuzz", "--seeds", "0..1000000", "--out", &found, "--keep", &kept][..], &rule].concat();
-    at_many_moments(&endless, |Said { code, out, err }| {
+    at_many_moments(&endless, |CommandOutput { code, out, err }| {
         assert_eq!((code, err.as_str()), (130, ""), "{out}");
         if out.is_empty() {
             return false;
@@ -138,14 +138,15 @@ fn a_hunt_has_the_sums_and_finds_of_the_runs_that_were_done() {
         if runs == 0 {
             return false;
         }
-        let Said { out, .. } = wavetank(&[&["fuzz", "--seeds", &format!("0..{runs}")][..], &rule].concat());
+        let CommandOutput { out, .. } =
+            wavetank(&[&["fuzz", "--seeds", &format!("0..{runs}")][..], &rule].concat());
         let whole = json(&out);
         for field in ["runs", "simulatedUs", "counts", "hits", "violations", "held", "first"] {
             assert_eq!(line[field], whole[field], "{field}");
         }
         for (path, seed, code) in [(&found, &line["first"]["seed"], 1), (&kept, &line["held"], 0)] {
             if let Some(seed) = seed.as_str() {
-                assert!(ends(&["run", path], code).contains(&format!("seed {seed}.")), "{path}");
+                assert!(expect_exit(&["run", path], code).contains(&format!("seed {seed}.")), "{path}");
             }
         }
         true
@@ -157,12 +158,12 @@ fn shrinking_leaves_the_smallest_recording_so_far() {
     let folder = folder("interrupted_shrinking");
     let [large, small] = ["large", "small"].map(|name| folder.join(name).display().to_string());
     let goal = ["--goal", "commit(S1) >= 40"];
-    ends(&["fuzz", "--seeds", "5..6", "--servers", "5", "--keep", &large], 0);
+    expect_exit(&["fuzz", "--seeds", "5..6", "--servers", "5", "--keep", &large], 0);
     let read = |path: &str| Recording::from_json(&fs::read_to_string(path).unwrap()).unwrap();
     let before = read(&large);
     at_many_moments(
         &[&["shrink", &large, "--out", &small][..], &goal].concat(),
-        |Said { code, out, err }| {
+        |CommandOutput { code, out, err }| {
             if out.is_empty() {
                 assert_eq!(code, 130, "{err}");
                 assert!(err.is_empty() || err.contains("in the first replay"), "{err}");
@@ -171,14 +172,14 @@ fn shrinking_leaves_the_smallest_recording_so_far() {
             assert!(code == 130 && out.contains("Stopped by Ctrl-C after ") || code == 0, "{out}");
             assert!(read(&small).actions.len() <= before.actions.len());
             // Check that the partly shrunk recording still reaches the goal.
-            let Said { code: there, .. } =
+            let CommandOutput { code: there, .. } =
                 wavetank(&[&["shrink", &small, "--replays", "0"][..], &goal].concat());
             assert_eq!(there, 3, "{out}");
             code == 130
         },
     );
     // Without `--out`, the recording is printed.
-    at_many_moments(&[&["shrink", &large][..], &goal].concat(), |Said { code, out, err }| {
+    at_many_moments(&[&["shrink", &large][..], &goal].concat(), |CommandOutput { code, out, err }| {
         if out.is_empty() {
             return false;
         }
@@ -195,7 +196,7 @@ fn a_trace_that_was_interrupted_leaves_the_old_one() {
     let out = path.to_str().unwrap();
     // Two simulated hours, which takes some seconds.
     let whole = ["run", &file(HOLDS), "--trace", out, "--until", "2h"];
-    at_many_moments(&whole, |Said { code, err, .. }| {
+    at_many_moments(&whole, |CommandOutput { code, err, .. }| {
         let names: Vec<_> = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().file_name()).collect();
         if code != 130 {
             assert!(names == ["trace"] && fs::read_to_string(&path).unwrap().ends_with("}\n"), "{err}");
@@ -219,7 +220,7 @@ fn a_second_ctrl_c_ends_any_command_at_once() {
     ];
     for arguments in commands {
         for ms in [0, 20, 200] {
-            let Said { code, .. } = interrupted(arguments, Duration::from_millis(ms), 2);
+            let CommandOutput { code, .. } = interrupted(arguments, Duration::from_millis(ms), 2);
             let text = fs::read_to_string(&path).unwrap();
             // Shrinking may finish before the signal arrives.
             assert!(code == 130 || code == 0 && arguments[0] == "shrink", "{arguments:?}: {code}");
@@ -240,7 +241,7 @@ fn an_experiment_reports_the_runs_so_far() {
         assert_eq!(result["complete"], false);
         let trials = result["settings"][0]["trials"].as_u64().unwrap();
         if trials > 0 {
-            let whole = ends(&["measure", "commit", "--trials", &trials.to_string(), "--json"], 0);
+            let whole = expect_exit(&["measure", "commit", "--trials", &trials.to_string(), "--json"], 0);
             assert_eq!(result["settings"], json(&whole)["settings"]);
         }
         trials > 0

@@ -1,25 +1,25 @@
 //! End-to-end tests of the command line, which run the compiled program.
 
-mod as_saved;
+mod atomic_writes;
 mod bad_input;
 mod campaign;
 mod class;
+mod detection_time;
 mod file_arguments;
-mod files;
+mod go_lab;
 mod grade;
 mod guests;
 mod help;
+mod input_formats;
 mod installed;
 #[cfg(target_os = "linux")]
 mod interrupts;
-mod lab;
 mod lesson;
 mod manual;
 mod marks;
-mod meanings;
 mod measure;
+mod older_semantics;
 mod open;
-mod power;
 mod states;
 #[cfg(target_os = "linux")]
 mod terminal;
@@ -30,7 +30,7 @@ use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use wavetank::sim::{Seed, chaos};
-use wavetank::timeline::{Document, Recording, Run};
+use wavetank::timeline::{Recording, Run, RunDocument};
 
 /// Creates an empty folder for one test.
 fn folder(name: &str) -> PathBuf {
@@ -55,15 +55,15 @@ fn command(arguments: &[&str]) -> Command {
 }
 
 /// A command's exit code, standard output and standard error.
-struct Said {
+struct CommandOutput {
     code: i32,
     out: String,
     err: String,
 }
 
-fn said(output: Output) -> Said {
+fn decode_output(output: Output) -> CommandOutput {
     let text = |bytes| String::from_utf8(bytes).expect("what is printed is text");
-    let said = Said {
+    let said = CommandOutput {
         code: output.status.code().expect("nothing has killed it"),
         out: text(output.stdout),
         err: text(output.stderr),
@@ -72,14 +72,14 @@ fn said(output: Output) -> Said {
     said
 }
 
-fn wavetank(arguments: &[&str]) -> Said {
-    said(command(arguments).output().expect("the command runs"))
+fn wavetank(arguments: &[&str]) -> CommandOutput {
+    decode_output(command(arguments).output().expect("the command runs"))
 }
 
 /// Runs a command, asserts its exit code and an empty standard error, and returns its standard output.
 #[track_caller]
-fn ends(arguments: &[&str], code: i32) -> String {
-    let Said { code: ended, out, err } = wavetank(arguments);
+fn expect_exit(arguments: &[&str], code: i32) -> String {
+    let CommandOutput { code: ended, out, err } = wavetank(arguments);
     assert_eq!((ended, err.as_str()), (code, ""), "{arguments:?}: {out}");
     out
 }
@@ -87,8 +87,8 @@ fn ends(arguments: &[&str], code: i32) -> String {
 #[test]
 fn a_run_is_taken_from_a_recording_a_document_or_a_link() {
     let text = fs::read_to_string(file(HOLDS)).unwrap();
-    let out = ends(&["run", &file(HOLDS), "--digest"], 0);
-    let document = Document::from_text(&text).unwrap();
+    let out = expect_exit(&["run", &file(HOLDS), "--digest"], 0);
+    let document = RunDocument::from_text(&text).unwrap();
     let folder = folder("documents");
     let path = folder.join("run.wavetank.json");
     fs::write(&path, document.to_json()).unwrap();
@@ -99,15 +99,15 @@ fn a_run_is_taken_from_a_recording_a_document_or_a_link() {
     for source in
         [paths[0].clone(), paths[1].clone(), link.clone(), format!("https://wavetank.example/#{link}")]
     {
-        assert_eq!(ends(&["run", &source, "--digest"], 0), out, "{source}");
+        assert_eq!(expect_exit(&["run", &source, "--digest"], 0), out, "{source}");
     }
-    let one = ends(&["export", &file(HOLDS), "--to", "trace"], 0);
-    assert_eq!(ends(&["export", &paths[0], "--to", "trace"], 0), one);
+    let one = expect_exit(&["export", &file(HOLDS), "--to", "trace"], 0);
+    assert_eq!(expect_exit(&["export", &paths[0], "--to", "trace"], 0), one);
 }
 
 #[test]
 fn a_run_says_what_came_of_it_and_ends_with_0_if_every_promise_held() {
-    let out = ends(&["run", &file(HOLDS), "--digest"], 0);
+    let out = expect_exit(&["run", &file(HOLDS), "--digest"], 0);
     let recording = Recording::from_json(&fs::read_to_string(file(HOLDS)).unwrap()).unwrap();
     let run = Run::replay(&recording).unwrap();
     for expected in [
@@ -120,12 +120,12 @@ fn a_run_says_what_came_of_it_and_ends_with_0_if_every_promise_held() {
     ] {
         assert!(out.contains(&expected), "{expected}: {out}");
     }
-    assert!(!ends(&["run", &file(HOLDS)], 0).contains("Digest"));
+    assert!(!expect_exit(&["run", &file(HOLDS)], 0).contains("Digest"));
 }
 
 #[test]
 fn a_broken_promise_is_told_with_servers_values_and_events_and_ends_with_1() {
-    let out = ends(&["run", &file(BROKEN)], 1);
+    let out = expect_exit(&["run", &file(BROKEN)], 1);
     for expected in [
         "off: oneVotePerTerm",
         "Election Safety was violated at",
@@ -140,8 +140,10 @@ fn a_broken_promise_is_told_with_servers_values_and_events_and_ends_with_1() {
 
 #[test]
 fn rules_that_are_named_hold_from_the_start_to_the_end() {
-    assert!(ends(&["run", &file(BROKEN), "--on", "oneVotePerTerm"], 0).contains("All properties held."));
-    let out = ends(&["run", &file(HOLDS), "--off", "commitAfterQuorum"], 1);
+    assert!(
+        expect_exit(&["run", &file(BROKEN), "--on", "oneVotePerTerm"], 0).contains("All properties held.")
+    );
+    let out = expect_exit(&["run", &file(HOLDS), "--off", "commitAfterQuorum"], 1);
     assert!(out.contains("off: commitAfterQuorum"), "{out}");
     // The flags also override rule changes inside the recording.
     let recording = fs::read_to_string(file(HOLDS)).unwrap();
@@ -154,14 +156,16 @@ fn rules_that_are_named_hold_from_the_start_to_the_end() {
     let path = folder.join("switched.json");
     fs::write(&path, switched).unwrap();
     let path = path.to_str().unwrap();
-    assert!(ends(&["run", path, "--off", "commitAfterQuorum"], 1).contains("Durable Commit was violated"));
-    ends(&["run", path], 0);
+    assert!(
+        expect_exit(&["run", path, "--off", "commitAfterQuorum"], 1).contains("Durable Commit was violated")
+    );
+    expect_exit(&["run", path], 0);
 }
 
 #[test]
 fn until_cuts_a_run_short_or_lets_it_go_on() {
     let events = |until: &str| {
-        let out = ends(&["run", &file(HOLDS), "--until", until], 0);
+        let out = expect_exit(&["run", &file(HOLDS), "--until", until], 0);
         let line = out.lines().find(|line| line.contains(" events in ")).expect("how many events");
         line.split(' ').next().unwrap().parse::<u64>().unwrap()
     };
@@ -176,14 +180,15 @@ fn the_trace_that_a_run_writes_is_the_one_that_export_prints() {
     let folder = folder("trace");
     let trace = folder.join("out.ndjson");
     let short = ["--until", "2s"];
-    let out = ends(&[&["run", &file(HOLDS), "--trace", trace.to_str().unwrap()][..], &short].concat(), 0);
+    let out =
+        expect_exit(&[&["run", &file(HOLDS), "--trace", trace.to_str().unwrap()][..], &short].concat(), 0);
     assert!(out.contains("All properties held."));
-    let exported = ends(&[&["export", &file(HOLDS), "--to", "trace"][..], &short].concat(), 0);
+    let exported = expect_exit(&[&["export", &file(HOLDS), "--to", "trace"][..], &short].concat(), 0);
     assert_eq!(fs::read_to_string(&trace).unwrap(), exported);
     assert!(exported.lines().count() > 200);
     let other = folder.join("again.ndjson");
     let to_file = ["export", &file(HOLDS), "--to", "trace", "--out", other.to_str().unwrap()];
-    assert_eq!(ends(&[&to_file[..], &short].concat(), 0), "");
+    assert_eq!(expect_exit(&[&to_file[..], &short].concat(), 0), "");
     assert_eq!(fs::read_to_string(&other).unwrap(), exported);
 }
 
@@ -197,21 +202,21 @@ fn a_recording_comes_from_standard_input_as_well() {
         .expect("the command runs");
     let text = fs::read(file(HOLDS)).unwrap();
     child.stdin.take().expect("it is a pipe").write_all(&text).unwrap();
-    let Said { code, out, .. } = said(child.wait_with_output().unwrap());
-    assert_eq!((code, out), (0, ends(&["run", &file(HOLDS)], 0)));
+    let CommandOutput { code, out, .. } = decode_output(child.wait_with_output().unwrap());
+    assert_eq!((code, out), (0, expect_exit(&["run", &file(HOLDS)], 0)));
 }
 
 #[test]
 fn exports_are_in_the_format_that_was_asked_for() {
-    let history = ends(&["export", &file(HOLDS), "--to", "history"], 0);
+    let history = expect_exit(&["export", &file(HOLDS), "--to", "history"], 0);
     assert!(
         history
             .starts_with(r#"[{"client":1,"key":"x","op":"put","value":"1","ok":true,"call":400000,"ret":"#)
     );
-    let shiviz = ends(&["export", &file(HOLDS), "--to", "shiviz"], 0);
+    let shiviz = expect_exit(&["export", &file(HOLDS), "--to", "shiviz"], 0);
     assert!(shiviz.starts_with("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n"));
     assert!(shiviz.contains("times out and becomes a candidate in term 1"), "events are told in words");
-    let paper = ends(&["export", &file(HOLDS), "--to", "trace", "--paper"], 0);
+    let paper = expect_exit(&["export", &file(HOLDS), "--to", "trace", "--paper"], 0);
     let header: serde_json::Value = serde_json::from_str(paper.lines().next().unwrap()).unwrap();
     assert_eq!(header["setup"]["options"]["paper"], true);
     assert_eq!(header["setup"]["options"]["maxEntries"], 1);
@@ -223,11 +228,12 @@ fn histories_are_judged() {
     let judged = |text: &str, more: &[&str]| {
         let path = folder.join("history.json");
         fs::write(&path, text).unwrap();
-        let Said { code, out, err } = wavetank(&[&["check-history", path.to_str().unwrap()], more].concat());
+        let CommandOutput { code, out, err } =
+            wavetank(&[&["check-history", path.to_str().unwrap()], more].concat());
         assert_eq!(err, "");
         (code, out)
     };
-    let history = ends(&["export", &file(HOLDS), "--to", "history"], 0);
+    let history = expect_exit(&["export", &file(HOLDS), "--to", "history"], 0);
     assert_eq!(judged(&history, &[]), (0, "14 operations: linearizable.\n".into()));
     let stale = r#"[{"client":1,"key":"x","op":"put","value":"1","ok":true,"call":0,"ret":10},
         {"client":2,"key":"x","op":"get","out":null,"ok":true,"call":20,"ret":30}]"#;
@@ -257,7 +263,8 @@ fn histories_are_judged() {
     let (code, out) = judged(&overlapping, &[]);
     assert!(code == 0 && out.contains("Warning: a client sends one request at a time"), "{out}");
     fs::write(folder.join("empty.json"), "[]").unwrap();
-    let Said { code, out, err } = wavetank(&["check-history", folder.join("empty.json").to_str().unwrap()]);
+    let CommandOutput { code, out, err } =
+        wavetank(&["check-history", folder.join("empty.json").to_str().unwrap()]);
     assert!((code, out.as_str()) == (2, "") && err.contains("no client operations"), "{err}");
 }
 
@@ -268,7 +275,7 @@ fn judgements_are_told_to_programs_with_the_orders() {
         let path = folder.join("history.json");
         fs::write(&path, text).unwrap();
         let args = [&["check-history", path.to_str().unwrap(), "--json"], more].concat();
-        let Said { code, out, .. } = wavetank(&args);
+        let CommandOutput { code, out, .. } = wavetank(&args);
         (code, serde_json::from_str(&out).unwrap_or_else(|why| panic!("{why}: {out}")))
     };
     let history = |read: &str| {
@@ -304,7 +311,7 @@ fn judgements_are_told_to_programs_with_the_orders() {
 
 #[test]
 fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
-    let out = ends(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s"], 0);
+    let out = expect_exit(&["fuzz", "--seeds", "0..6", "--plan", "all", "--length", "10s"], 0);
     // Each run has 10 s of faults, and 20 s to recover.
     assert!(out.contains("\nSeeds 0..6 (") && out.contains(": 6 runs, 3 simulated minutes.\n"), "{out}");
     for counted in ["crashes", "partitions", "messages lost", "terms with a leader", "entries committed"] {
@@ -317,7 +324,7 @@ fn fuzzing_finds_nothing_in_raft_and_shows_that_it_was_not_idle() {
 
 #[test]
 fn one_simulated_minute_is_singular() {
-    let out = ends(&["fuzz", "--seeds", "0..3", "--servers", "3", "--length", "1s"], 0);
+    let out = expect_exit(&["fuzz", "--seeds", "0..3", "--servers", "3", "--length", "1s"], 0);
     assert!(out.contains(": 3 runs, 1 simulated minute.\n"), "{out}");
 }
 
@@ -325,14 +332,14 @@ fn one_simulated_minute_is_singular() {
 fn what_fuzzing_finds_comes_back_by_its_seed_and_by_its_recording() {
     let found = folder("fuzz").join("found.json");
     let hunt = ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
-    let out = ends(&[&hunt[..], &["--out", found.to_str().unwrap()]].concat(), 1);
+    let out = expect_exit(&[&hunt[..], &["--out", found.to_str().unwrap()]].concat(), 1);
     let again = out
         .lines()
         .find_map(|line| line.strip_prefix("To repeat it: wavetank "))
         .expect("how to do it again");
     let told = |out: &str| out[..out.find("\nSeeds ").unwrap()].to_string();
-    assert_eq!(told(&ends(&again.split(' ').collect::<Vec<_>>(), 1)), told(&out));
-    let run = ends(&["run", found.to_str().unwrap()], 1);
+    assert_eq!(told(&expect_exit(&again.split(' ').collect::<Vec<_>>(), 1)), told(&out));
+    let run = expect_exit(&["run", found.to_str().unwrap()], 1);
     let falls = |text: &str| text.lines().find(|line| line.contains(" was violated at ")).map(str::to_string);
     assert_eq!(falls(&run), falls(&out));
 }
@@ -342,7 +349,7 @@ fn shards_share_the_seeds_and_the_result_does_not_depend_on_cores() {
     let result = |more: &[&str]| {
         let hunt =
             ["fuzz", "--seeds", "0..10", "--length", "3s", "--off", "commitAfterQuorum", "--all", "--json"];
-        let out = ends(&[&hunt[..], more].concat(), 1);
+        let out = expect_exit(&[&hunt[..], more].concat(), 1);
         assert_eq!(out.lines().count(), 1);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()
     };
@@ -363,7 +370,7 @@ fn shards_share_the_seeds_and_the_result_does_not_depend_on_cores() {
 fn how_trouble_ends_can_be_said_and_is_part_of_how_to_do_it_again() {
     let hunt = ["fuzz", "--seeds", "0..12", "--length", "3s", "--all", "--json", "--off", "prevLogTerm"];
     let result = |ending: &str| {
-        let out = ends(&[&hunt[..], &["--ending", ending]].concat(), 1);
+        let out = expect_exit(&[&hunt[..], &["--ending", ending]].concat(), 1);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()
     };
     let (everyone, majority) = ("storms that ended for everyone", "storms that ended for a majority");
@@ -384,7 +391,7 @@ fn how_trouble_ends_can_be_said_and_is_part_of_how_to_do_it_again() {
 fn paper_restricts_fuzzing_too() {
     let hunt = ["fuzz", "--seeds", "0..4", "--length", "10s", "--plan", "all", "--json"];
     let counts = |more: &[&str]| {
-        let out = ends(&[&hunt[..], more].concat(), 0);
+        let out = expect_exit(&[&hunt[..], more].concat(), 0);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()["counts"].clone()
     };
     let (free, paper) = (counts(&[]), counts(&["--paper"]));
@@ -398,48 +405,48 @@ fn paper_restricts_fuzzing_too() {
 fn a_search_prints_the_shortest_run_and_writes_it_as_a_recording() {
     let found = folder("search").join("found.json");
     let search = ["search", "--goal", "violated(ElectionSafety)", "--off", "oneVotePerTerm"];
-    let out = ends(&[&search[..], &["--out", found.to_str().unwrap()]].concat(), 0);
+    let out = expect_exit(&[&search[..], &["--out", found.to_str().unwrap()]].concat(), 0);
     assert!(out.starts_with("Found in 4 steps"), "{out}");
     assert!(out.contains("  4. ") && !out.contains("  5. "), "{out}");
     assert!(out.contains("becomes leader in term 1"), "{out}");
-    assert!(ends(&["run", found.to_str().unwrap()], 1).contains("Election Safety was violated"));
+    assert!(expect_exit(&["run", found.to_str().unwrap()], 1).contains("Election Safety was violated"));
     let from = ["search", "--goal", "leaders >= 2", "--from", found.to_str().unwrap()];
-    assert!(ends(&from, 0).starts_with("The goal holds at the start."));
+    assert!(expect_exit(&from, 0).starts_with("The goal holds at the start."));
 }
 
 #[test]
 fn a_search_that_finds_nothing_says_how_far_it_looked_and_ends_with_1_or_where_a_bound_ended_it_with_3() {
     let goal = ["search", "--goal", "violated(ElectionSafety)"];
     let bounds = ["--terms", "2", "--logs", "1", "--restarts", "0"];
-    let out = ends(&[&goal[..], &bounds].concat(), 1);
+    let out = expect_exit(&[&goal[..], &bounds].concat(), 1);
     assert!(
         out.starts_with(
             "Not found: no run within these limits reaches the goal (terms ≤ 2, log length ≤ 1, "
         ),
         "{out}"
     );
-    let out = ends(&[&goal[..], &["--max", "3"]].concat(), 3);
+    let out = expect_exit(&[&goal[..], &["--max", "3"]].concat(), 3);
     assert!(out.starts_with("Not found within 3 steps"), "{out}");
-    let out = ends(&[&goal[..], &["--memory", "1MiB"]].concat(), 3);
+    let out = expect_exit(&[&goal[..], &["--memory", "1MiB"]].concat(), 3);
     assert!(out.contains("used all of its memory"), "{out}");
     // Even a tiny memory limit is printed exactly.
     for (given, told) in
         [("1KiB", "1 KiB"), ("1000b", "1000 bytes"), ("0GiB", "0 bytes"), ("1.5KiB", "1536 bytes")]
     {
-        let out = ends(&[&goal[..], &["--memory", given]].concat(), 3);
+        let out = expect_exit(&[&goal[..], &["--memory", given]].concat(), 3);
         assert!(
             out.starts_with("Not found within 0 steps") && out.contains(&format!("memory ({told});")),
             "{out}"
         );
     }
     let finer = [&goal[..], &["--grain", "message", "--max", "4", "--off", "oneVotePerTerm"]].concat();
-    assert!(ends(&finer, 3).contains("messages in flight"));
+    assert!(expect_exit(&finer, 3).contains("messages in flight"));
 }
 
 #[test]
 fn a_search_begins_in_any_state() {
     let search = |state: &str, goal: &str, code| {
-        ends(&["search", "--max", "3", "--state", state, "--goal", goal], code)
+        expect_exit(&["search", "--max", "3", "--state", state, "--goal", goal], code)
     };
     // From the beginning it would take an election and two requests.
     let out = search("S1:L2 12 c2 / S2:F2 12 / S3:F1 1", "commit(S2) = 2", 0);
@@ -456,36 +463,36 @@ fn a_recording_shrinks_to_what_still_breaks_the_promise() {
         ["large.json", "small.json"].map(|name| folder.join(name).to_str().unwrap().to_string());
     let hunt =
         ["fuzz", "--seeds", "0..20", "--length", "10s", "--off", "commitAfterQuorum", "--servers", "3"];
-    ends(&[&hunt[..], &["--out", &large]].concat(), 1);
-    let out = ends(&["shrink", &large, "--out", &small], 0);
+    expect_exit(&[&hunt[..], &["--out", &large]].concat(), 1);
+    let out = expect_exit(&["shrink", &large, "--out", &small], 0);
     assert!(out.starts_with("Shrunk from ") && out.contains("Durable Commit was violated"), "{out}");
     let [before, after] =
         [&large, &small].map(|path| Recording::from_json(&fs::read_to_string(path).unwrap()).unwrap());
     assert!(after.actions.len() < before.actions.len() && after.end < before.end, "{out}");
-    assert!(ends(&["run", &small], 1).contains("Durable Commit was violated"));
+    assert!(expect_exit(&["run", &small], 1).contains("Durable Commit was violated"));
     // Without `--out`, the recording is printed.
-    let printed = ends(&["shrink", &large, "--property", "durable-commit"], 0);
+    let printed = expect_exit(&["shrink", &large, "--property", "durable-commit"], 0);
     assert_eq!(Recording::from_json(&printed).unwrap(), after);
-    let out = ends(&["shrink", &large, "--goal", "leaders = 1", "--out", &small], 0);
+    let out = expect_exit(&["shrink", &large, "--goal", "leaders = 1", "--out", &small], 0);
     assert!(out.starts_with("Shrunk from "), "{out}");
-    assert!(ends(&["shrink", &file(HOLDS)], 1).contains("No property is violated"));
+    assert!(expect_exit(&["shrink", &file(HOLDS)], 1).contains("No property is violated"));
     assert!(
-        ends(&["shrink", &large, "--property", "ElectionSafety"], 1)
+        expect_exit(&["shrink", &large, "--property", "ElectionSafety"], 1)
             .contains("Election Safety is not violated")
     );
     // At the limit of replays, the smallest recording so far is written or printed.
-    let out = ends(&["shrink", &large, "--replays", "1", "--out", &small], 3);
+    let out = expect_exit(&["shrink", &large, "--replays", "1", "--out", &small], 3);
     assert!(out.contains("The limit of replays was reached"), "{out}");
     let first = Recording::from_json(&fs::read_to_string(&small).unwrap()).unwrap();
     assert!(first.end <= before.end && first.actions.len() > after.actions.len());
-    let Said { code, out, err } = wavetank(&["shrink", &large, "--replays", "1"]);
+    let CommandOutput { code, out, err } = wavetank(&["shrink", &large, "--replays", "1"]);
     assert_eq!((code, Recording::from_json(&out).unwrap()), (3, first));
     assert!(err.contains("The limit of replays was reached"), "{err}");
 }
 
 #[test]
 fn all_rules_are_listed_with_where_they_stand() {
-    let out = ends(&["rules"], 0);
+    let out = expect_exit(&["rules"], 0);
     let names: Vec<&str> = out.lines().filter_map(|line| line.split_whitespace().next()).collect();
     let all: Vec<&str> = wavetank::raft::Rule::ALL.iter().map(|rule| rule.name()).collect();
     assert_eq!(names, all);
@@ -526,18 +533,18 @@ fn a_closed_pipe_ends_every_command_quietly() {
             out.read_exact(&mut [0; 100]).unwrap();
         }
         drop(out);
-        let Said { code: ended, err, .. } = said(child.wait_with_output().unwrap());
+        let CommandOutput { code: ended, err, .. } = decode_output(child.wait_with_output().unwrap());
         assert_eq!((ended, err.as_str()), (code, ""), "{arguments:?}");
     }
 }
 
 #[test]
 fn the_program_has_a_version_and_help_for_its_commands() {
-    let help = ends(&["--help"], 0);
-    assert_eq!(ends(&["--version"], 0), format!("wavetank {}\n", env!("CARGO_PKG_VERSION")));
+    let help = expect_exit(&["--help"], 0);
+    assert_eq!(expect_exit(&["--version"], 0), format!("wavetank {}\n", env!("CARGO_PKG_VERSION")));
     for command in ["run", "fuzz", "search", "reach", "shrink", "export", "check-history", "rules"] {
         assert!(help.contains(&format!("\n  {command} ")), "{command}");
-        let own = ends(&[command, "--help"], 0);
+        let own = expect_exit(&[command, "--help"], 0);
         assert!(own.contains("Usage: wavetank ") && own.contains("--help"), "{own}");
     }
 }

@@ -1,10 +1,10 @@
 //! What `docs/broken-rules.md` says of each recording is what `wavetank run` reports.
 
-use super::{ends, file};
+use super::{expect_exit, file};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
-use wavetank::learn::broken::{TABLE, costs_only_availability};
+use wavetank::learn::broken_rules::{TABLE, costs_only_availability};
 
 /// The cells of each row under `heading` that begins with a link to a recording.
 fn recording_rows(heading: &str) -> Vec<Vec<String>> {
@@ -31,17 +31,17 @@ fn each_recording_violates_exactly_what_its_row_says_and_nothing_with_the_rule_o
             cell if cell.starts_with("nothing") => Vec::new(),
             cell => cell.split(", ").map(|property| property.trim_matches('*')).collect(),
         };
-        let report = ends(&["run", &path], i32::from(!claimed.is_empty()));
+        let report = expect_exit(&["run", &path], i32::from(!claimed.is_empty()));
         let reported: Vec<&str> =
             report.lines().filter_map(|line| Some(line.split_once(" was violated at ")?.0)).collect();
         assert_eq!(claimed, reported, "{path}");
-        assert!(ends(&["run", &path, "--on", rule], 0).contains("All properties held."), "{path}");
+        assert!(expect_exit(&["run", &path, "--on", rule], 0).contains("All properties held."), "{path}");
     }
 }
 
 /// The leaders and commits of a run without violations, as the manual writes them.
 fn summarise_run(arguments: &[&str]) -> String {
-    let result: Value = serde_json::from_str(&ends(arguments, 0)).unwrap();
+    let result: Value = serde_json::from_str(&expect_exit(arguments, 0)).unwrap();
     let leaders: BTreeMap<u64, String> = serde_json::from_value(result["leaders"].clone()).unwrap();
     let leaders: Vec<String> = leaders.iter().map(|(term, leader)| format!("{leader} ({term})")).collect();
     format!("{}; {}", leaders.join(", "), result["committed"])

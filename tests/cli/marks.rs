@@ -5,8 +5,8 @@ use super::guests::in_folder;
 use super::{file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
+use wavetank::learn::custom_lessons::{name_of, version_of};
 use wavetank::learn::lesson::{parse_presented, without_solutions};
-use wavetank::learn::own::{name_of, version_of};
 
 fn teacher(name: &str) -> String {
     file(&format!("tests/foreign/made/teacher/{name}"))

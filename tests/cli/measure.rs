@@ -1,9 +1,9 @@
 //! `wavetank measure`.
 
-use super::{Said, ends, file, folder, wavetank};
+use super::{CommandOutput, expect_exit, file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
-use wavetank::timeline::Document;
+use wavetank::timeline::RunDocument;
 
 const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"];
 
@@ -12,7 +12,7 @@ const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"]
 fn every_value_is_the_same_on_any_number_of_threads() {
     let path = file("tests/golden/measure.csv");
     for threads in ["1", "2", "7"] {
-        let Said { code, out, err } = wavetank(
+        let CommandOutput { code, out, err } = wavetank(
             &[
                 &["measure", "figure-16", "--set", "limit=1000", "--csv", "-", "--threads", threads],
                 &VARY[..],
@@ -33,15 +33,15 @@ fn the_table_the_json_the_plot_and_the_worst_run_agree() {
     let [svg, run] = ["plot.svg", "worst.json"].map(|name| folder.join(name).display().to_string());
     let commit =
         ["measure", "commit", "--set", "fsync=2", "--vary", "latency=5,10ms", "--trials", "3", "--seed", "8"];
-    let table = ends(&[&commit[..], &["--svg", &svg, "--out", &run]].concat(), 0);
+    let table = expect_exit(&[&commit[..], &["--svg", &svg, "--out", &run]].concat(), 0);
     let row = table.lines().find(|line| line.starts_with("latency=10")).unwrap();
     assert_eq!(Vec::from_iter(row.split_whitespace()).join(" "), "latency=10 42 ms 42 ms 42 ms 42 ms 10 0");
-    let json: Value = serde_json::from_str(&ends(&[&commit[..], &["--json"]].concat(), 0)).unwrap();
+    let json: Value = serde_json::from_str(&expect_exit(&[&commit[..], &["--json"]].concat(), 0)).unwrap();
     assert_eq!((&json["unit"], &json["settings"][0]["p99"]), (&"ms".into(), &22.into()));
     assert!(fs::read_to_string(svg).unwrap().contains("within 22 ms; with 10 ms, within 42 ms."));
-    let document = Document::from_text(&fs::read_to_string(&run).unwrap()).unwrap();
+    let document = RunDocument::from_text(&fs::read_to_string(&run).unwrap()).unwrap();
     assert_eq!(document.name, "10 ms, the worst run: 42 ms (seed 10)");
-    assert!(ends(&["run", &run], 0).contains("seed 10"));
+    assert!(expect_exit(&["run", &run], 0).contains("seed 10"));
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn a_wrong_request_is_refused_before_any_run() {
         (&["commit", "--csv", "-", "--json"], "two results would be written there"),
         (&["commit", "--csv", "a", "--svg", "a"], "two results would be written there"),
     ] {
-        let Said { code, out, err } = wavetank(&[&["measure"], arguments].concat());
+        let CommandOutput { code, out, err } = wavetank(&[&["measure"], arguments].concat());
         assert!(code == 2 && out.is_empty() && err.contains(cause), "{arguments:?}: {err}");
     }
 }
@@ -70,7 +70,7 @@ fn the_manual_has_the_measured_figures() {
         ("wan", "down=2", "two servers down, mean", "mean"),
     ] {
         let json: Value =
-            serde_json::from_str(&ends(&["measure", preset, "--vary", vary, "--json"], 0)).unwrap();
+            serde_json::from_str(&expect_exit(&["measure", preset, "--vary", vary, "--json"], 0)).unwrap();
         let cell = manual.lines().find(|line| line.contains(row)).unwrap().rsplit('|').nth(1).unwrap();
         let written: f64 = cell.trim().trim_end_matches(" ms").parse().unwrap();
         assert!((json["settings"][0][statistic].as_f64().unwrap() - written).abs() < 1.0, "{row}: {json}");
@@ -85,7 +85,7 @@ fn times_take_units_and_bare_numbers_are_milliseconds() {
         ("--vary", "election=1-2s,500ms-1s,150-300", "election=1000-2000,500-1000,150-300"),
     ] {
         let [one, other] = [with_unit, bare]
-            .map(|setting| ends(&["measure", "commit", "--trials", "2", "--json", flag, setting], 0));
+            .map(|setting| expect_exit(&["measure", "commit", "--trials", "2", "--json", flag, setting], 0));
         assert_eq!(one, other);
     }
     for setting in ["servers=0.003s", "limit=10days"] {

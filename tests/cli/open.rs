@@ -1,6 +1,6 @@
 //! `wavetank open`.
 
-use super::{ends, file, folder, wavetank};
+use super::{expect_exit, file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
 
@@ -8,7 +8,7 @@ use std::fs;
 fn open(second: &str, options: &[&str], code: i32) -> String {
     let [a, b, c] =
         ["replaced/a", second, "replaced/c"].map(|name| file(&format!("tests/foreign/ovsdb/{name}.db")));
-    ends(&[&["open", &a, &b, &c], options].concat(), code)
+    expect_exit(&[&["open", &a, &b, &c], options].concat(), code)
 }
 
 #[test]

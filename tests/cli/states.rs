@@ -1,6 +1,6 @@
 //! Typed states on the command line: why some are unreachable, and runs that lead to the others.
 
-use super::{Said, ends, folder, wavetank};
+use super::{CommandOutput, expect_exit, folder, wavetank};
 use std::fs;
 use wavetank::timeline::{Recording, Run};
 
@@ -16,24 +16,24 @@ fn a_search_from_a_state_that_no_run_leads_to_says_so_and_goes_on() {
     let folder = folder("impossible");
     let [found, away] = ["found.json", "away.json"].map(|name| folder.join(name).display().to_string());
     let search = ["search", "--goal", "canWin(S3)", "--max", "0"];
-    let Said { code, out, err } =
+    let CommandOutput { code, out, err } =
         wavetank(&[&search[..], &["--state", IMPOSSIBLE, "--out", &found]].concat());
     assert_eq!((code, out.as_str()), (0, "The goal holds at the start.\n"));
     assert_eq!(err, format!("wavetank: --state: {AGAINST}"));
     // The recording starts there as well.
-    let Said { code, out, err } = wavetank(&[&search[..], &["--from", &found]].concat());
+    let CommandOutput { code, out, err } = wavetank(&[&search[..], &["--from", &found]].concat());
     assert_eq!((code, out.as_str()), (0, "The goal holds at the start.\n"));
     assert_eq!(err, format!("wavetank: {found}: {AGAINST}"));
-    assert!(ends(&["run", &found], 0).contains(&format!("Initial state: {AGAINST}")));
+    assert!(expect_exit(&["run", &found], 0).contains(&format!("Initial state: {AGAINST}")));
     // A reachable state causes no warning.
-    ends(&["search", "--goal", "canWin(S1)", "--max", "0", "--state", RESTARTED, "--out", &away], 0);
-    assert!(!ends(&["run", &away], 0).contains("Initial state"));
+    expect_exit(&["search", "--goal", "canWin(S1)", "--max", "0", "--state", RESTARTED, "--out", &away], 0);
+    assert!(!expect_exit(&["run", &away], 0).contains("Initial state"));
 }
 
 #[test]
 fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
-    assert_eq!(ends(&["reach", IMPOSSIBLE], 1), format!("Unreachable: {AGAINST}"));
-    let json = ends(&["reach", IMPOSSIBLE, "--json"], 1);
+    assert_eq!(expect_exit(&["reach", IMPOSSIBLE], 1), format!("Unreachable: {AGAINST}"));
+    let json = expect_exit(&["reach", IMPOSSIBLE, "--json"], 1);
     let line: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(json.lines().count(), 1);
     assert_eq!((&line["format"], &line["version"]), (&"wavetank-reach".into(), &1.into()));
@@ -42,7 +42,7 @@ fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
     assert_eq!(line["recording"], serde_json::Value::Null);
     // The state becomes reachable when the rule that forbids it is off.
     let two = ["reach", "S1:L1 / S2:L1 / S3:F1", "--off", "oneVotePerTerm"];
-    let Said { code, out, err } = wavetank(&two);
+    let CommandOutput { code, out, err } = wavetank(&two);
     assert!(code == 0 && out.starts_with("Found in 4 steps ("), "{out}");
     assert!(err.contains("both lead term 1"), "{err}");
     assert!(out.contains("Election Safety was violated"), "{out}");
@@ -52,13 +52,13 @@ fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
 #[track_caller]
 fn leads_there(state: &str, more: &[&str], begins: &str) {
     let found = folder("reach").join("found.json").display().to_string();
-    let out = ends(&[&["reach", state, "--out", &found][..], more].concat(), 0);
+    let out = expect_exit(&[&["reach", state, "--out", &found][..], more].concat(), 0);
     assert!(out.starts_with(begins), "{state}: {out}");
     let steps = out.lines().filter(|line| line.get(3..5) == Some(". ")).count();
     assert!(out.contains(&format!("in {steps} steps")), "{state}: {out}");
     let recording = Recording::from_json(&fs::read_to_string(&found).unwrap()).unwrap();
     assert_eq!(Run::replay(&recording).unwrap().shorthand(), state);
-    let json = ends(&[&["reach", state, "--json"][..], more].concat(), 0);
+    let json = expect_exit(&[&["reach", state, "--json"][..], more].concat(), 0);
     let line: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&line["found"], line["words"].as_str()), (&true.into(), Some(out.as_str())));
     assert_eq!(line["recording"], serde_json::to_value(&recording).unwrap());
@@ -72,7 +72,10 @@ fn a_run_that_leads_to_a_state_is_told_and_written() {
     leads_there(RESTARTED, &["--shortest"], "Found in ");
     leads_there("S1:F1 / S2:L1 / S3:x1", &["--shortest"], "Found in ");
     leads_there("S1:L1 / S2:F1 / S3:F0", &["--grain", "message"], "Found in ");
-    assert_eq!(ends(&["reach", "S1 / S2 / S3"], 0), "This is the state of servers that have never run.\n");
+    assert_eq!(
+        expect_exit(&["reach", "S1 / S2 / S3"], 0),
+        "This is the state of servers that have never run.\n"
+    );
 }
 
 #[test]
@@ -90,7 +93,7 @@ fn where_no_run_is_found_it_is_said_how_far_it_was_looked_and_how_to_look_furthe
         (&["--memory", "1MiB"], &["used all of its memory", "raise --memory", "--restarts 0 --messages 0"]),
     ] {
         let code = if limits[0] == "--restarts" { 1 } else { 3 };
-        let out = ends(&[&["reach", RESTARTED, "--shortest"][..], limits].concat(), code);
+        let out = expect_exit(&[&["reach", RESTARTED, "--shortest"][..], limits].concat(), code);
         for expected in expected {
             assert!(out.contains(expected), "{limits:?}: {expected} is not in\n{out}");
         }
@@ -103,7 +106,7 @@ fn a_search_whose_memory_is_full_says_which_closer_bounds_to_try() {
     let state = "S1:F2 12 / S2:F2 12 / S3:F2 1 / S4:F1 1 / S5:F1 1";
     let search = |memory: &str, closer: &[&str], code| {
         let goal = ["search", "--state", state, "--goal", "committed(2 of term 2)"];
-        ends(&[&goal[..], &["--threads", "1", "--memory", memory], closer].concat(), code)
+        expect_exit(&[&goal[..], &["--threads", "1", "--memory", memory], closer].concat(), code)
     };
     let out = search("24MiB", &[], 3);
     let closer = ["--terms", "3", "--logs", "3", "--restarts", "0", "--messages", "0"];

@@ -6,15 +6,15 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 /// A server of a real cluster, with its prompt.
-struct Member(Child, BufReader<std::process::ChildStdout>);
+struct ServerProcess(Child, BufReader<std::process::ChildStdout>);
 
-impl Member {
-    fn start(folder: &Path, name: &str, port: u16) -> Member {
+impl ServerProcess {
+    fn start(folder: &Path, name: &str, port: u16) -> ServerProcess {
         let mut python = Command::new("python3");
         python.args(["server.py", "--udp", name, "--port", &port.to_string()]).current_dir(folder);
         let mut child = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let out = BufReader::new(child.stdout.take().unwrap());
-        let mut member = Member(child, out);
+        let mut member = ServerProcess(child, out);
         assert_says(&member.line(), &["listens on 127.0.0.1"]);
         member
     }
@@ -41,7 +41,7 @@ impl Member {
     }
 }
 
-impl Drop for Member {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -59,7 +59,7 @@ fn free_ports(from: u16) -> u16 {
 fn the_same_class_runs_over_udp_and_keeps_a_write_when_all_are_killed() {
     let folder = python("udp", SOLUTION);
     let port = free_ports(20_000);
-    let start = || ["S1", "S2", "S3"].map(|name| Member::start(&folder, name, port));
+    let start = || ["S1", "S2", "S3"].map(|name| ServerProcess::start(&folder, name, port));
     let mut cluster = start();
     assert_eq!(cluster[0].until_answered("set colour deep blue"), "ok");
     assert_says(&cluster[1].ask("status"), &["S2: ", " in term "]);
@@ -74,7 +74,7 @@ one, other = _split_packet(b'a' * 20_000, 1), _split_packet(b'b' * 20_000, 2)
 joined = lambda parts: [len(it) for it in map(_Assembler().add, parts) if it]
 print(joined(one), joined(one[::-1]), joined(one[1:] * 2), joined(one[:2] + other[2:]), joined([one[0], b'{}', *one[1:]]))";
     let output = Command::new("python3").args(["-c", script]).current_dir(python("udp-parts", "")).output();
-    assert_eq!(super::said(output.unwrap()).out.trim(), "[20000] [20000] [] [] [2, 20000]");
+    assert_eq!(super::decode_output(output.unwrap()).out.trim(), "[20000] [20000] [] [] [2, 20000]");
 }
 
 mod slow {
@@ -111,7 +111,7 @@ mod slow {
     #[test]
     fn no_acknowledged_write_is_lost_through_kills_and_restarts() {
         let (folder, port) = (python("udp-kills", &trusting_solution()), free_ports(21_000));
-        let start = |slot: usize| Some(Member::start(&folder, &format!("S{}", slot + 1), port));
+        let start = |slot: usize| Some(ServerProcess::start(&folder, &format!("S{}", slot + 1), port));
         let dice = &mut Xoshiro256PlusPlus::seed_from_u64(1);
         let (mut cluster, mut down, mut written) = ([start(0), start(1), None], 2, Vec::new());
         for round in 0..8 {

@@ -2,11 +2,11 @@
 //! refused with it on. The browser tests include this file by `#[path]`, so it imports no other helper.
 
 use serde::Serialize;
-use wavetank::check::goal::{Goal, Memory};
+use wavetank::check::goal::{Goal, GoalMemory};
 use wavetank::check::{Property, Violation};
-use wavetank::explain::{Scene, because, sentence};
-use wavetank::i18n::Said;
-use wavetank::learn::broken::{Broken, TABLE};
+use wavetank::explain::{TraceContext, describe_guard, sentence};
+use wavetank::i18n::LocalizedText;
+use wavetank::learn::broken_rules::{BrokenRuleDemo, TABLE};
 use wavetank::raft::{Guard, Rule, Rules, ServerId};
 use wavetank::sim::{Event, EventId};
 use wavetank::timeline::{Recording, Run};
@@ -82,17 +82,17 @@ recordings! {
 }
 
 /// The result of replaying a recording with its rule off and on.
-pub struct Judged {
-    pub row: &'static Broken,
+pub struct BrokenRuleResult {
+    pub row: &'static BrokenRuleDemo,
     /// The violations with the rule off, in order. Empty if turning the rule off is harmless.
-    pub falls: Vec<Fall>,
+    pub falls: Vec<PropertyViolation>,
     /// The step that is refused with the rule on.
-    pub refusal: Option<Refusal>,
+    pub refusal: Option<GuardRefusal>,
 }
 
 /// A violated property.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Fall {
+pub struct PropertyViolation {
     pub property: Property,
     /// The event that violates the property. `None` means the end of the recording.
     pub event: Option<EventId>,
@@ -102,7 +102,7 @@ pub struct Fall {
 /// A step that a rule refuses.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Refusal {
+pub struct GuardRefusal {
     pub event: EventId,
     pub at_us: u64,
     pub server: Option<ServerId>,
@@ -113,36 +113,36 @@ pub struct Refusal {
 }
 
 /// Replays every row of the table of broken rules.
-pub fn judge_all() -> Vec<Judged> {
+pub fn judge_all() -> Vec<BrokenRuleResult> {
     TABLE.iter().map(judge).collect()
 }
 
-fn judge(row: &'static Broken) -> Judged {
+fn judge(row: &'static BrokenRuleDemo) -> BrokenRuleResult {
     if row.falls.is_none() {
-        return Judged { row, falls: Vec::new(), refusal: None };
+        return BrokenRuleResult { row, falls: Vec::new(), refusal: None };
     }
     let recording = recording(row);
     let off = replay(&recording, recording.setup.rules_off);
     let on = replay(&recording, recording.setup.rules_off.set(row.rule, true));
     let name = row.name();
-    assert_eq!(fallen(row, &on), [], "{name}: the rule is on");
+    assert_eq!(list_violations(row, &on), [], "{name}: the rule is on");
     // Both runs are identical up to the rule's first decision. Decisions at startup are not observed, so no
     // recording begins with one.
     let turn = first(&off, row.rule, Guard::broken).expect("the run takes its wrong turn by the rule");
     let (event, guard) = first(&on, row.rule, Guard::refused).expect("the rule refuses");
     assert_eq!(event.id, turn.0.id, "{name}: where the rule refuses, the other run takes its turn");
-    let refusal = Refusal {
+    let refusal = GuardRefusal {
         event: event.id,
         at_us: event.at_us,
         server: event.server,
-        sentence: sentence(event, Scene::of(&on)).to_string(),
-        because: because(guard),
+        sentence: sentence(event, TraceContext::of(&on)).to_string(),
+        because: describe_guard(guard),
     };
-    Judged { row, falls: fallen(row, &off), refusal: Some(refusal) }
+    BrokenRuleResult { row, falls: list_violations(row, &off), refusal: Some(refusal) }
 }
 
 /// The recording of a row.
-pub fn recording(row: &Broken) -> Recording {
+pub fn recording(row: &BrokenRuleDemo) -> Recording {
     let name = row.name();
     let (_, text) = RECORDINGS.iter().find(|(known, _)| *known == name).expect("there is a recording");
     Recording::from_json(text).expect("the recording can be read")
@@ -157,16 +157,16 @@ pub fn replay(recording: &Recording, off: Rules) -> Run {
 
 /// The violations in order. If the row's goal is missed and the checker reports no violation of Liveness, the goal is listed under
 /// Liveness, without an event.
-pub fn fallen(row: &Broken, run: &Run) -> Vec<Fall> {
+pub fn list_violations(row: &BrokenRuleDemo, run: &Run) -> Vec<PropertyViolation> {
     let fall = |violation: &Violation| {
         let Violation { property, event, sentence, .. } = violation.clone();
-        Fall { property, event: Some(event), sentence: sentence.to_string() }
+        PropertyViolation { property, event: Some(event), sentence: sentence.to_string() }
     };
-    let mut falls: Vec<Fall> = run.violations().iter().map(fall).collect();
+    let mut falls: Vec<PropertyViolation> = run.violations().iter().map(fall).collect();
     let noticed = falls.iter().any(|fall| fall.property == Property::Liveness);
     if let Some(goal) = row.comes.filter(|goal| !noticed && !holds(goal, run)) {
         let sentence = format!("The goal does not hold at the end: {goal}.");
-        falls.push(Fall { property: Property::Liveness, event: None, sentence });
+        falls.push(PropertyViolation { property: Property::Liveness, event: None, sentence });
     }
     falls
 }
@@ -175,7 +175,7 @@ pub fn fallen(row: &Broken, run: &Run) -> Vec<Fall> {
 fn holds(goal: &str, run: &Run) -> bool {
     let goal: Goal = goal.parse().expect("it is a goal");
     assert_eq!(goal.remembers(), 0, "the end alone is looked at");
-    goal.holds(&(run.world(), run.checker()), Memory::default())
+    goal.holds(&(run.world(), run.checker()), GoalMemory::default())
 }
 
 /// Returns the first event with a guard of this rule that satisfies `how`.
@@ -189,11 +189,11 @@ fn first(run: &Run, rule: Rule, how: fn(&Guard) -> bool) -> Option<(&Event, &Gua
 /// A line of the index.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Line<'a> {
+struct BrokenRuleIndexEntry<'a> {
     /// `None` if turning the rule off is harmless.
     recording: Option<String>,
     rule: Rule,
-    title: Said,
+    title: LocalizedText,
     section: &'static str,
     /// The property that the recording is meant to violate.
     property: Option<Property>,
@@ -202,15 +202,15 @@ struct Line<'a> {
     besides: &'static [Rule],
     options: &'static [&'static str],
     comes: Option<&'static str>,
-    story: Said,
-    refusal: Option<&'a Refusal>,
+    story: LocalizedText,
+    refusal: Option<&'a GuardRefusal>,
 }
 
 /// `static/broken/index.json`: a line for each recording.
-pub fn index(judged: &[Judged]) -> String {
-    let line = |one: &Judged| {
-        let Judged { row, falls, refusal } = one;
-        let line = Line {
+pub fn index(judged: &[BrokenRuleResult]) -> String {
+    let line = |one: &BrokenRuleResult| {
+        let BrokenRuleResult { row, falls, refusal } = one;
+        let line = BrokenRuleIndexEntry {
             recording: row.falls.map(|_| format!("{}.json", row.name())),
             rule: row.rule,
             title: row.rule.title(),

@@ -1,7 +1,7 @@
 //! Checks that stored fault runs replay to their recorded digests. The browser tests include this file by
 //! `#[path]`, so it imports no other helper.
 
-use wavetank::timeline::{Document, Run};
+use wavetank::timeline::{Run, RunDocument};
 
 /// Replays each recording, and compares its digest. Each line of `list` has a name, a digest, a number of
 /// events and a link, separated by tabs.
@@ -19,7 +19,7 @@ pub fn all_come_to_the_same(list: &str) {
 fn comes_to_the_same(line: &str) -> String {
     let words: Vec<&str> = line.split('\t').collect();
     let [name, digest, events, link] = words[..] else { panic!("four words a line: {line}") };
-    let document = Document::from_text(link).unwrap_or_else(|why| panic!("{name}: {why}"));
+    let document = RunDocument::from_text(link).unwrap_or_else(|why| panic!("{name}: {why}"));
     let branch = document.branch().expect("a branch is shown");
     let run = Run::replay(&branch.recording).expect("it makes a run");
     let now = (run.digest().to_string(), run.world().events().to_string());

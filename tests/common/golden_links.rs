@@ -1,7 +1,7 @@
 //! Checks that stored links still open and replay to their recorded results. The browser tests include this
 //! file by `#[path]`, so it imports no other helper.
 
-use wavetank::timeline::{BranchData, Differs, Document, Run, SEMANTICS, Standing};
+use wavetank::timeline::{BranchData, Divergence, ReplayStatus, Run, RunDocument, SEMANTICS};
 
 /// The golden links, one per line: digest, number of events, name and link, separated by tabs.
 pub const LINKS: &str = include_str!("../golden/links.txt");
@@ -10,7 +10,7 @@ pub const LINKS: &str = include_str!("../golden/links.txt");
 pub const EARLIER: &str = include_str!("../golden/links_of_earlier_meanings.txt");
 
 /// One line of [`LINKS`].
-pub struct Golden<'a> {
+pub struct GoldenLink<'a> {
     pub name: &'a str,
     /// The run's final digest and number of events when the link was made.
     pub end: String,
@@ -18,20 +18,20 @@ pub struct Golden<'a> {
     pub link: &'a str,
 }
 
-impl Golden<'_> {
+impl GoldenLink<'_> {
     /// Decodes the link's branch.
     pub fn branch(&self) -> BranchData {
-        let document = Document::from_text(self.link).unwrap_or_else(|why| panic!("{}: {why}", self.name));
+        let document = RunDocument::from_text(self.link).unwrap_or_else(|why| panic!("{}: {why}", self.name));
         document.branch().expect("a branch is shown").clone()
     }
 }
 
 /// Parses [`LINKS`].
-pub fn links() -> Vec<Golden<'static>> {
+pub fn links() -> Vec<GoldenLink<'static>> {
     let read = |line: &'static str| {
         let mut words = line.split('\t');
         let mut word = || words.next().expect("four words a line");
-        Golden { end: format!("{} {}", word(), word()), name: word(), link: word() }
+        GoldenLink { end: format!("{} {}", word(), word()), name: word(), link: word() }
     };
     LINKS.lines().map(read).collect()
 }
@@ -45,9 +45,9 @@ pub fn end_of(branch: &BranchData) -> String {
 /// Describes whether a run from an earlier version replays identically. Digests are stored only at intervals,
 /// so a divergence is given as a range.
 pub fn verdict(branch: &BranchData) -> String {
-    match branch.standing().expect("it makes a run") {
-        Standing::Own => "same".into(),
-        Standing::Differs(Differs { same_until, by }) => {
+    match branch.replay_status().expect("it makes a run") {
+        ReplayStatus::Own => "same".into(),
+        ReplayStatus::Differs(Divergence { same_until, by }) => {
             format!("differs from event {} on, at the latest by event {}", same_until.events, by.events)
         }
         other => panic!("every link has a digest: {other:?}"),
@@ -56,7 +56,7 @@ pub fn verdict(branch: &BranchData) -> String {
 
 /// Computes the expected contents of [`EARLIER`].
 pub fn earlier() -> String {
-    let line = |golden: &Golden| {
+    let line = |golden: &GoldenLink| {
         let branch = golden.branch();
         let earlier = branch.recording.semantics < SEMANTICS;
         earlier.then(|| format!("{}\t{}\t{}\n", golden.name, verdict(&branch), end_of(&branch)))

@@ -2,26 +2,26 @@
 // Each test program uses only some of these helpers.
 #![allow(dead_code)]
 
-pub mod bench;
 pub mod broken_rule_replays;
-pub mod digests;
+pub mod cluster_scenarios;
 pub mod golden_fault_runs;
 pub mod golden_links;
-pub mod lab;
-pub mod node;
+pub mod node_effects;
+pub mod node_harness;
+pub mod rule_detection;
+pub mod sample_documents;
+pub mod seeded_fault_runs;
 pub mod seeking;
-pub mod sessions;
-pub mod storms;
 
 use std::ops::Div;
 use wavetank::check::Property;
 use wavetank::kv::Op;
-use wavetank::raft::{Body, Index, Message, Rule, Rules, ServerId, ServerSet, Term, Timer};
+use wavetank::raft::{Index, Message, MessageBody, Rule, Rules, ServerId, ServerSet, Term, Timer};
 use wavetank::sim::{
-    Action, Content, DropReason, Endpoint, EventId, Finished, Outcome, PacketName, Server, Setup, What,
-    notation,
+    Action, DropReason, Endpoint, EventId, EventKind, FinishedRequest, PacketContent, PacketName,
+    RequestOutcome, Server, Setup, notation,
 };
-use wavetank::timeline::{Run, Start};
+use wavetank::timeline::{Run, StartState};
 
 /// Whether tests run all their seeds. Golden files are always written from all of them.
 pub fn is_full() -> bool {
@@ -66,11 +66,11 @@ pub fn state(text: &str) -> Run {
 
 /// Like [`state`], with this setup. The shorthand decides the number of servers.
 pub fn state_with(setup: &Setup, text: &str) -> Run {
-    Run::from_start(setup, Start::State(text.into())).expect("the shorthand makes a run")
+    Run::from_start(setup, StartState::State(text.into())).expect("the shorthand makes a run")
 }
 
 /// Like [`state_with`], in manual mode and with the initial messages dropped.
-pub fn still(setup: &Setup, text: &str) -> Run {
+pub fn manual_state(setup: &Setup, text: &str) -> Run {
     let mut run = state_with(setup, text);
     run.act(Action::Manual { on: true }).unwrap();
     drop_all(&mut run, |_| true);
@@ -114,7 +114,7 @@ pub fn until(run: &mut Run, within_ms: u64, what: &str, holds: impl Fn(&Run) -> 
     let limit_us = run.world().now_us() + within_ms * 1000;
     while !holds(run) {
         let more = run.next_us().is_some_and(|next_us| next_us <= limit_us);
-        assert!(more && run.step().is_some(), "not within {within_ms} ms: {what}\n{}", story(run));
+        assert!(more && run.step().is_some(), "not within {within_ms} ms: {what}\n{}", recent_events(run));
     }
     run.world().now_us()
 }
@@ -126,7 +126,7 @@ pub fn wait(run: &mut Run, ms: u64) {
 }
 
 /// Describes the last events, for failure messages.
-pub fn story(run: &Run) -> String {
+pub fn recent_events(run: &Run) -> String {
     let events = run.events().iter().rev().take(12).rev();
     let lines: Vec<String> = events.map(|e| format!("{} {:?} {:?}", e.at_us, e.server, e.what)).collect();
     format!("{}\n{}", notation::write(run.world()), lines.join("\n"))
@@ -183,20 +183,20 @@ pub fn propose(run: &mut Run, n: u8, text: &str) {
 }
 
 /// Returns the outcome of the first client's last finished request.
-pub fn outcome(run: &Run) -> Option<Outcome> {
-    run.world().clients()[0].finished.back().map(|Finished { outcome, .. }| outcome.clone())
+pub fn outcome(run: &Run) -> Option<RequestOutcome> {
+    run.world().clients()[0].finished.back().map(|FinishedRequest { outcome, .. }| outcome.clone())
 }
 
 /// Submits and waits for the outcome.
 #[track_caller]
-pub fn ask(run: &mut Run, op: Op) -> Outcome {
+pub fn ask(run: &mut Run, op: Op) -> RequestOutcome {
     submit(run, op);
     until(run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
     outcome(run).expect("it was finished")
 }
 
 /// Returns the messages in flight from one server to another, in sending order.
-pub fn on_way(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
+pub fn in_flight_between(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
     let (from, to) = (Endpoint::Server(s(from)), Endpoint::Server(s(to)));
     let mut found: Vec<_> = run
         .world()
@@ -204,7 +204,7 @@ pub fn on_way(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
         .packets()
         .filter(|packet| packet.name.from == from && packet.name.to == to)
         .filter_map(|packet| match &packet.content {
-            Content::Raft(message) => Some((packet.name, message.clone())),
+            PacketContent::Raft(message) => Some((packet.name, message.clone())),
             _ => None,
         })
         .collect();
@@ -215,8 +215,8 @@ pub fn on_way(run: &Run, from: u8, to: u8) -> Vec<(PacketName, Message)> {
 /// Delivers all messages in flight from one server to another.
 #[track_caller]
 pub fn deliver(run: &mut Run, from: u8, to: u8) {
-    let messages = on_way(run, from, to);
-    assert!(!messages.is_empty(), "nothing is on its way from S{from} to S{to}\n{}", story(run));
+    let messages = in_flight_between(run, from, to);
+    assert!(!messages.is_empty(), "nothing is on its way from S{from} to S{to}\n{}", recent_events(run));
     for (message, _) in messages {
         act(run, Action::Deliver { message });
         settle(run);
@@ -225,7 +225,7 @@ pub fn deliver(run: &mut Run, from: u8, to: u8) {
 
 /// Delivers the pending requests, and then their replies.
 #[track_caller]
-pub fn ask_by_hand(run: &mut Run, from: u8, to: u8) {
+pub fn deliver_round_trip(run: &mut Run, from: u8, to: u8) {
     deliver(run, from, to);
     deliver(run, to, from);
 }
@@ -251,10 +251,12 @@ pub fn time_out(run: &mut Run, n: u8) {
 pub fn elect_by(run: &mut Run, n: u8, voters: &[u8]) {
     time_out(run, n);
     for &voter in voters {
-        ask_by_hand(run, n, voter);
+        deliver_round_trip(run, n, voter);
     }
-    assert!(server(run, n).node.is_leader(), "S{n} was to be elected\n{}", story(run));
-    drop_all(run, |message| matches!(message.body, Body::RequestVote { .. } | Body::RequestVoteReply { .. }));
+    assert!(server(run, n).node.is_leader(), "S{n} was to be elected\n{}", recent_events(run));
+    drop_all(run, |message| {
+        matches!(message.body, MessageBody::RequestVote { .. } | MessageBody::RequestVoteReply { .. })
+    });
 }
 
 /// Sends a fresh AppendEntries from a leader to a follower, and delivers it and its reply.
@@ -263,7 +265,7 @@ pub fn replicate(run: &mut Run, from: u8, to: u8) {
     drop_all(run, |message| message.from == s(from) && message.to == s(to));
     act(run, Action::Send { from: s(from), to: s(to), empty: false });
     settle(run);
-    ask_by_hand(run, from, to);
+    deliver_round_trip(run, from, to);
 }
 
 /// Sends an empty AppendEntries even if entries are pending, and delivers it and its reply.
@@ -271,7 +273,7 @@ pub fn replicate(run: &mut Run, from: u8, to: u8) {
 pub fn heartbeat(run: &mut Run, from: u8, to: u8) {
     act(run, Action::Send { from: s(from), to: s(to), empty: true });
     settle(run);
-    ask_by_hand(run, from, to);
+    deliver_round_trip(run, from, to);
 }
 
 /// Drops all messages between servers that match `like`.
@@ -280,7 +282,7 @@ pub fn drop_all(run: &mut Run, like: impl Fn(&Message) -> bool) {
         .world()
         .network()
         .packets()
-        .filter(|packet| matches!(&packet.content, Content::Raft(message) if like(message)))
+        .filter(|packet| matches!(&packet.content, PacketContent::Raft(message) if like(message)))
         .map(|packet| packet.name)
         .collect();
     names.sort_unstable();
@@ -290,13 +292,13 @@ pub fn drop_all(run: &mut Run, like: impl Fn(&Message) -> bool) {
 }
 
 /// Counts the trace's events that match `like`.
-pub fn count(run: &Run, like: impl Fn(&What) -> bool) -> usize {
+pub fn count(run: &Run, like: impl Fn(&EventKind) -> bool) -> usize {
     run.events().iter().filter(|event| like(&event.what)).count()
 }
 
 /// How many messages were dropped for this reason.
 pub fn dropped(run: &Run, why: DropReason) -> usize {
-    count(run, |what| matches!(what, What::Dropped { reason, .. } if *reason == why))
+    count(run, |what| matches!(what, EventKind::Dropped { reason, .. } if *reason == why))
 }
 
 /// The setup with these rules off.
@@ -313,7 +315,7 @@ pub fn broken(run: &Run) -> Vec<Property> {
 #[track_caller]
 pub fn assert_all_committed(run: &Run, index: u64) {
     for server in run.world().servers().iter().filter(|server| server.up) {
-        assert_eq!(server.node.commit(), Index(index), "{}", story(run));
+        assert_eq!(server.node.commit(), Index(index), "{}", recent_events(run));
     }
 }
 

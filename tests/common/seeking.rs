@@ -3,38 +3,38 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use wavetank::raft::{Rule, Rules, ServerId, Timer};
-use wavetank::sim::{Action, Purpose, Seed, Setup, chaos, draw};
-use wavetank::timeline::{Actor, BranchId, Recording, Run, Script, Target, Timeline};
+use wavetank::sim::{Action, SamplePurpose, Seed, Setup, chaos, sample};
+use wavetank::timeline::{BranchId, Recording, ReplayCursor, Run, RunDriver, SeekTarget, Timeline};
 
 /// Counts of the comparisons made.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Compared {
+pub struct ComparisonCounts {
     pub moments: u32,
     pub branches: u32,
     pub backwards: u32,
 }
 
 /// Random numbers for one recording.
-struct Dice(Seed, u64);
+struct SeekRng(Seed, u64);
 
-impl Dice {
+impl SeekRng {
     fn below(&mut self, most: u64) -> u64 {
         self.1 += 1;
-        draw(self.0, Purpose::Latency, 99, 0, self.1) % most.max(1)
+        sample(self.0, SamplePurpose::Latency, 99, 0, self.1) % most.max(1)
     }
 }
 
 /// Records a run with random faults. Some seeds turn a rule off, so that properties are violated.
-pub fn storm(seed: u64, until_us: u64) -> Recording {
+pub fn record_fault_run(seed: u64, until_us: u64) -> Recording {
     let off = if seed.is_multiple_of(4) { Rules::without(&[Rule::VoteSurvivesCrash]) } else { Rules::ALL_ON };
-    let plan = if seed.is_multiple_of(2) { chaos::plan } else { chaos::plan_of_all };
+    let plan = if seed.is_multiple_of(2) { chaos::plan } else { chaos::plan_with_extensions };
     let (setup, actions) = plan(Seed(seed), 0, until_us);
     let mut run = Run::new(&Setup { rules_off: off, ..setup }).expect("a plan makes a run");
     for (number, (at_us, action)) in actions.into_iter().enumerate() {
         run.run_until(at_us);
         let _ = run.act(action);
         if number % 3 == 0
-            && let Some(action) = chaos::meddle(run.world())
+            && let Some(action) = chaos::perturb_message(run.world())
         {
             let _ = run.act(action);
         }
@@ -52,7 +52,7 @@ pub fn storm(seed: u64, until_us: u64) -> Recording {
 }
 
 /// Hashes a run's whole state: world, checker, digest and recent events.
-fn print(run: &Run) -> u64 {
+fn fingerprint(run: &Run) -> u64 {
     let mut hasher = DefaultHasher::new();
     format!("{:?}", run.world()).hash(&mut hasher);
     format!("{:?}", run.checker()).hash(&mut hasher);
@@ -62,16 +62,16 @@ fn print(run: &Run) -> u64 {
 }
 
 /// Replays a recording from its start up to `target`.
-fn straight(recording: &Recording, target: Target) -> Run {
-    let (mut run, mut script) = Script::begin(recording).expect("a storm makes a run");
-    let is_before = |run: &mut Run, script: &Script| match target {
-        Target::Start => false,
-        Target::End => true,
-        Target::Events(events) => run.world().events() < events,
-        Target::Time(at_us) => script.next_us(run).is_some_and(|next_us| next_us <= at_us),
+fn straight(recording: &Recording, target: SeekTarget) -> Run {
+    let (mut run, mut script) = ReplayCursor::begin(recording).expect("a storm makes a run");
+    let is_before = |run: &mut Run, script: &ReplayCursor| match target {
+        SeekTarget::Start => false,
+        SeekTarget::End => true,
+        SeekTarget::Events(events) => run.world().events() < events,
+        SeekTarget::Time(at_us) => script.next_us(run).is_some_and(|next_us| next_us <= at_us),
     };
     while is_before(&mut run, &script) && script.step(&mut run, &mut |_, _| {}) {}
-    if let Target::Time(at_us) = target
+    if let SeekTarget::Time(at_us) = target
         && !run.world().is_manual()
     {
         run.run_until(at_us.min(recording.end.at_us));
@@ -79,12 +79,12 @@ fn straight(recording: &Recording, target: Target) -> Run {
     run
 }
 
-fn random_target(dice: &mut Dice, events: u64, end_us: u64) -> Target {
+fn random_target(dice: &mut SeekRng, events: u64, end_us: u64) -> SeekTarget {
     match dice.below(12) {
-        0 => Target::Start,
-        1 => Target::End,
-        2..=6 => Target::Time(dice.below(end_us + end_us / 50 + 1)),
-        _ => Target::Events(dice.below(events + 1)),
+        0 => SeekTarget::Start,
+        1 => SeekTarget::End,
+        2..=6 => SeekTarget::Time(dice.below(end_us + end_us / 50 + 1)),
+        _ => SeekTarget::Events(dice.below(events + 1)),
     }
 }
 
@@ -111,10 +111,10 @@ fn check_trace(timeline: &Timeline, whole: &Run, seed: u64) {
 }
 
 /// Checks `moments` random moments of one seed's recording.
-pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
-    let recording = storm(seed, until_us);
-    let mut dice = Dice(Seed(seed), 0);
-    let mut compared = Compared::default();
+pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> ComparisonCounts {
+    let recording = record_fault_run(seed, until_us);
+    let mut dice = SeekRng(Seed(seed), 0);
+    let mut compared = ComparisonCounts::default();
     let mut timeline = Timeline::of(&recording).expect("a storm makes a run");
     let mut whole = Run::replay(&recording).expect("it does");
     let mut shown = recording;
@@ -133,7 +133,7 @@ pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
         assert_eq!(now.stamp(), then.stamp(), "seed {seed}, moment {number}: {target:?}");
         assert_eq!(now.digest(), then.digest(), "seed {seed}, moment {number}: {target:?}");
         assert_eq!(now.violations(), then.violations(), "seed {seed}, moment {number}: {target:?}");
-        assert_eq!(print(now), print(then), "seed {seed}, moment {number}: {target:?}");
+        assert_eq!(fingerprint(now), fingerprint(then), "seed {seed}, moment {number}: {target:?}");
         check_trace(&timeline, &whole, seed);
         compared.moments += 1;
         compared.backwards += u32::from(timeline.run().world().events() < before);
@@ -153,8 +153,8 @@ pub fn seek_everywhere(seed: u64, until_us: u64, moments: u32) -> Compared {
                     shown = timeline.recording().clone();
                     whole = Run::replay(&shown).expect("a branch makes a run");
                     assert_eq!(
-                        print(timeline.run()),
-                        print(&whole),
+                        fingerprint(timeline.run()),
+                        fingerprint(&whole),
                         "seed {seed}: the branch as it was made"
                     );
                     let id = timeline.branch().id();

@@ -12,16 +12,16 @@ use std::cell::Cell;
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
-use wavetank::check::goal::{Goal, Memory, words};
-use wavetank::check::history::History;
-use wavetank::check::linearizability::{Bounds, Verdict, judge};
-use wavetank::explore::Plan;
-use wavetank::learn::grade::Assignment;
+use wavetank::check::goal::{Goal, GoalMemory, words};
+use wavetank::check::history::ClientHistory;
+use wavetank::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge};
+use wavetank::explore::FaultPlan;
+use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{Lesson, parse};
-use wavetank::learn::record::{Answer, Progress, Record, Work};
+use wavetank::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer, SubmittedSolution};
 use wavetank::raft::Rules;
 use wavetank::sim::{Setup, notation};
-use wavetank::timeline::{Recording, Run, Stamp, Stamped, Start};
+use wavetank::timeline::{Recording, Run, RunTimestamp, StartState, TimedAction};
 
 /// Runs a check on generated inputs, and counts how many are accepted and refused.
 fn try_all<T: std::fmt::Debug>(
@@ -123,38 +123,38 @@ fn noise() -> impl Strategy<Value = String> {
 
 /// One change to a text.
 #[derive(Clone, Debug)]
-enum Spoiled {
+enum TextMutation {
     Insert(prop::sample::Index, String),
     Remove(prop::sample::Index, usize),
     Cut(prop::sample::Index),
     Copy(prop::sample::Index, prop::sample::Index, usize),
 }
 
-fn spoiled() -> impl Strategy<Value = Spoiled> {
+fn text_mutation() -> impl Strategy<Value = TextMutation> {
     let place = any::<prop::sample::Index>;
     prop_oneof![
-        3 => (place(), noise()).prop_map(|(at, what)| Spoiled::Insert(at, what)),
-        2 => (place(), 1..20_usize).prop_map(|(at, n)| Spoiled::Remove(at, n)),
-        1 => place().prop_map(Spoiled::Cut),
-        2 => (place(), place(), 1..30_usize).prop_map(|(from, to, n)| Spoiled::Copy(from, to, n)),
+        3 => (place(), noise()).prop_map(|(at, what)| TextMutation::Insert(at, what)),
+        2 => (place(), 1..20_usize).prop_map(|(at, n)| TextMutation::Remove(at, n)),
+        1 => place().prop_map(TextMutation::Cut),
+        2 => (place(), place(), 1..30_usize).prop_map(|(from, to, n)| TextMutation::Copy(from, to, n)),
     ]
 }
 
-fn spoil(text: &str, changes: &[Spoiled]) -> String {
+fn apply_mutations(text: &str, changes: &[TextMutation]) -> String {
     let mut letters: Vec<char> = text.chars().collect();
     for change in changes {
         let at = |place: &prop::sample::Index, letters: &[char]| place.index(letters.len() + 1);
         match change {
-            Spoiled::Insert(place, what) => {
+            TextMutation::Insert(place, what) => {
                 let at = at(place, &letters);
                 letters.splice(at..at, what.chars());
             }
-            Spoiled::Remove(place, n) => {
+            TextMutation::Remove(place, n) => {
                 let at = at(place, &letters);
                 letters.drain(at..letters.len().min(at + n));
             }
-            Spoiled::Cut(place) => letters.truncate(at(place, &letters)),
-            Spoiled::Copy(from, to, n) => {
+            TextMutation::Cut(place) => letters.truncate(at(place, &letters)),
+            TextMutation::Copy(from, to, n) => {
                 let from = at(from, &letters);
                 let piece = letters[from..letters.len().min(from + n)].to_vec();
                 let to = at(to, &letters);
@@ -166,9 +166,9 @@ fn spoil(text: &str, changes: &[Spoiled]) -> String {
 }
 
 /// Generates one of `texts` with zero or more random mutations.
-fn spoiled_of(texts: Vec<String>) -> impl Strategy<Value = String> {
-    (proptest::sample::select(texts), proptest::collection::vec(spoiled(), 0..4))
-        .prop_map(|(text, changes)| spoil(&text, &changes))
+fn mutated_texts(texts: Vec<String>) -> impl Strategy<Value = String> {
+    (proptest::sample::select(texts), proptest::collection::vec(text_mutation(), 0..4))
+        .prop_map(|(text, changes)| apply_mutations(&text, &changes))
 }
 
 /// The goals of the manual.
@@ -195,16 +195,16 @@ fn word_salad() -> impl Strategy<Value = String> {
 
 #[test]
 fn no_goal_panics_and_what_is_none_says_where() {
-    let run = |state: &str| Run::from_start(&Setup::new(5, 1), Start::State(state.into())).unwrap();
+    let run = |state: &str| Run::from_start(&Setup::new(5, 1), StartState::State(state.into())).unwrap();
     let run = run("S1:L4 1122224 c2 / S2:C5 1113 / S3:F2 11222 c1 / S4:x1 1 / S5:P2");
     let scene = (run.world(), run.checker());
-    try_all(prop_oneof![3 => spoiled_of(goals()), 2 => word_salad(), 1 => noise()], |text| {
+    try_all(prop_oneof![3 => mutated_texts(goals()), 2 => word_salad(), 1 => noise()], |text| {
         match text.parse::<Goal>() {
             Ok(goal) => {
                 let written = goal.to_string();
                 let again: Result<Goal, _> = written.parse();
                 prop_assert!(again.as_ref() == Ok(&goal), "{} is written {}", text, written);
-                let memory = goal.remember(&scene, Memory::default());
+                let memory = goal.remember(&scene, GoalMemory::default());
                 let _ = goal.holds(&scene, memory);
                 prop_assert!(goal.remembers() == 64 || memory.0 < 1 << goal.remembers());
                 prop_assert_eq!(goal.remember(&scene, memory), memory, "the same moment tells nothing new");
@@ -222,16 +222,19 @@ fn no_goal_panics_and_what_is_none_says_where() {
 /// Returns recordings that contain every kind of random fault.
 fn recordings() -> Vec<String> {
     let mut texts = vec![include_str!("../golden/run.json").to_string()];
-    for (seed, plan) in [(1, Plan::Figure2), (2, Plan::All), (3, Plan::All), (4, Plan::All)] {
-        let (setup, actions) = plan.draw(seed, 0, 3_000_000, Rules::ALL_ON, |_| {});
-        let stamped = |(at_us, action)| Stamped { when: Stamp { at_us, k: 0 }, action };
+    for (seed, plan) in
+        [(1, FaultPlan::Figure2), (2, FaultPlan::All), (3, FaultPlan::All), (4, FaultPlan::All)]
+    {
+        let (setup, actions) = plan.sample(seed, 0, 3_000_000, Rules::ALL_ON, |_| {});
+        let stamped = |(at_us, action)| TimedAction { when: RunTimestamp { at_us, k: 0 }, action };
         let actions = actions.into_iter().map(stamped).collect();
-        let end = Stamp { at_us: 3_000_000, k: 0 };
-        let recording = Recording { actions, end, ..Recording::new(setup, Start::Empty) };
+        let end = RunTimestamp { at_us: 3_000_000, k: 0 };
+        let recording = Recording { actions, end, ..Recording::new(setup, StartState::Empty) };
         texts.push(recording.to_json());
         texts.push(serde_json::to_string(&recording).unwrap());
     }
-    let mut small = Recording::new(Setup::new(3, 1), Start::State("S1:L2 12 c1 / S2:F1 1 / S3:x1".into()));
+    let mut small =
+        Recording::new(Setup::new(3, 1), StartState::State("S1:L2 12 c1 / S2:F1 1 / S3:x1".into()));
     small.end.at_us = 1000;
     // In a small recording, a mutation is more likely to hit an important field.
     (0..8).for_each(|_| texts.push(serde_json::to_string(&small).unwrap()));
@@ -240,7 +243,7 @@ fn recordings() -> Vec<String> {
 
 #[test]
 fn no_recording_panics_and_what_is_none_says_where() {
-    try_all(prop_oneof![9 => spoiled_of(recordings()), 1 => noise()], |text| {
+    try_all(prop_oneof![9 => mutated_texts(recordings()), 1 => noise()], |text| {
         match Recording::from_json(text) {
             Ok(recording) => {
                 let again = Recording::from_json(&recording.to_json());
@@ -277,16 +280,16 @@ fn no_history_panics_and_what_is_none_says_where() {
         {"client":0,"key":"y","op":"increment","out":"1","ok":true,"call":31,"ret":40}]"#;
     let short = r#"[{"client":1,"key":"x","op":"get","out":null,"ok":true,"call":1,"ret":2}]"#;
     for text in [whole, short] {
-        History::parse(text).unwrap();
+        ClientHistory::parse(text).unwrap();
     }
     let texts = vec![whole.to_string(), short.to_string(), "[]".to_string()];
-    try_all(prop_oneof![9 => spoiled_of(texts), 1 => noise()], |text| match History::parse(text) {
+    try_all(prop_oneof![9 => mutated_texts(texts), 1 => noise()], |text| match ClientHistory::parse(text) {
         Ok(history) => {
-            prop_assert_eq!(History::parse(&history.to_json()), Ok(history.clone()));
-            let bounds = Bounds { steps: 10_000, bytes: 100_000 };
+            prop_assert_eq!(ClientHistory::parse(&history.to_json()), Ok(history.clone()));
+            let bounds = LinearizabilityLimits { steps: 10_000, bytes: 100_000 };
             let judgement = judge(&history, bounds, |at| at.steps < 20_000);
             prop_assert!(judgement.keys.iter().flat_map(|key| &key.order).all(|at| *at < history.0.len()));
-            if let Verdict::No(failure) = judgement.verdict {
+            if let LinearizabilityVerdict::No(failure) = judgement.verdict {
                 prop_assert!((1..1500).contains(&failure.sentence.chars().count()), "{}", failure.sentence);
                 prop_assert!(failure.nowhere.iter().chain(&failure.order).all(|at| *at < history.0.len()));
             }
@@ -309,11 +312,11 @@ fn no_shorthand_panics_and_what_is_none_says_where() {
         "S1",
     ];
     let texts = texts.map(String::from).to_vec();
-    try_all(prop_oneof![9 => spoiled_of(texts), 1 => noise()], |text| match notation::parse(text) {
+    try_all(prop_oneof![9 => mutated_texts(texts), 1 => noise()], |text| match notation::parse(text) {
         Ok(states) => {
             if states.len() <= 9 {
                 prop_assert!(
-                    Run::from_start(&Setup::new(1, 1), Start::State(text.clone())).is_ok(),
+                    Run::from_start(&Setup::new(1, 1), StartState::State(text.clone())).is_ok(),
                     "{}",
                     text
                 );
@@ -362,7 +365,7 @@ fn of_learners() -> u32 {
 #[test]
 fn no_lesson_panics_and_what_is_none_says_where() {
     let texts = lessons();
-    let inputs = prop_oneof![4 => spoiled_of(texts.clone()), 4 => mixed(texts), 1 => noise()];
+    let inputs = prop_oneof![4 => mutated_texts(texts.clone()), 4 => mixed(texts), 1 => noise()];
     try_so_many(of_learners(), inputs, |text| {
         let flaws = match parse(text) {
             Ok(lesson) => match lesson.opening(lesson.steps.len() - 1) {
@@ -384,31 +387,36 @@ fn no_lesson_panics_and_what_is_none_says_where() {
 
 /// Returns the submission of a learner who follows the lesson's own solution.
 fn handed_in(name: &str, lesson: &Lesson) -> String {
-    let mut progress = Progress { lesson: name.into(), ..Progress::default() };
+    let mut progress = LessonProgress { lesson: name.into(), ..LessonProgress::default() };
     for (number, step) in lesson.steps.iter().enumerate() {
         let mut run = lesson.opening(number).unwrap();
         if step.question.is_some() {
-            progress.answers.push((number, Answer { chosen: 0, right: 0 }));
+            progress.answers.push((number, RecordedAnswer { chosen: 0, right: 0 }));
         }
-        step.happen(&mut run).unwrap();
+        step.play_predicted_event(&mut run).unwrap();
         if let Some(solution) = step.solutions.first() {
             let from = run.world().events();
             solution.perform(&mut run).unwrap();
             let goals = (0..step.goals.len()).collect();
-            progress.works.push(Work { step: number, goals, from, run: Arc::new(run.recording()) });
+            progress.works.push(SubmittedSolution {
+                step: number,
+                goals,
+                from,
+                run: Arc::new(run.recording()),
+            });
         }
     }
-    Record { lessons: vec![progress], ..Record::default() }.to_file()
+    CourseProgress { lessons: vec![progress], ..CourseProgress::default() }.to_file()
 }
 
 #[test]
 fn nothing_that_is_handed_in_panics() {
     let lesson = parse(include_str!("../../static/lessons/en/votes.md")).unwrap();
     let text = handed_in("votes", &lesson);
-    let assignment = Assignment::new(lesson).unwrap();
-    let inputs = prop_oneof![9 => spoiled_of(vec![text]), 1 => noise()];
+    let assignment = AssignmentGrader::new(lesson).unwrap();
+    let inputs = prop_oneof![9 => mutated_texts(vec![text]), 1 => noise()];
     try_so_many(of_learners(), inputs, |text| {
-        let Some((record, _)) = Record::from_file(text) else { return Ok(false) };
+        let Some((record, _)) = CourseProgress::from_file(text) else { return Ok(false) };
         for progress in &record.lessons {
             let grade = assignment.grade(progress);
             prop_assert!(assignment.right(&grade) <= assignment.questions.len());

@@ -1,7 +1,7 @@
 //! Fuzzes documents and links, with both textual and structure-aware mutations. None may cause a panic or
 //! exceed the limits on events and memory, and each refusal must have a helpful message.
 
-use super::{recordings, spoiled_of, try_all};
+use super::{mutated_texts, recordings, try_all};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -11,7 +11,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 use wavetank::timeline::link::link_of;
 use wavetank::timeline::{
-    BranchData, Caption, DigestMark, Document, Opening, Recording, RecordingError, Run, Target, Timeline,
+    BranchData, Caption, DigestMark, InitialPlayback, Recording, RecordingError, Run, RunDocument,
+    SeekTarget, Timeline,
 };
 
 /// The number of events to replay of each opened run.
@@ -21,7 +22,7 @@ const EVENTS: u64 = 300;
 const BYTES_MAX: i64 = 192 << 20;
 
 /// An allocator that tracks each thread's current and peak memory.
-struct Counting;
+struct CountingAllocator;
 
 thread_local! {
     static NOW: Cell<i64> = const { Cell::new(0) };
@@ -37,7 +38,7 @@ fn count(bytes: i64) {
 }
 
 // SAFETY: all is done by the system's allocator; this only counts.
-unsafe impl GlobalAlloc for Counting {
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
         // SAFETY: as the caller has promised.
@@ -52,7 +53,7 @@ unsafe impl GlobalAlloc for Counting {
 }
 
 #[global_allocator]
-static MEMORY: Counting = Counting;
+static MEMORY: CountingAllocator = CountingAllocator;
 
 /// Runs `what`, and returns its result and its peak memory in bytes.
 fn memory_of<T>(what: impl FnOnce() -> T) -> (T, i64) {
@@ -68,21 +69,21 @@ static SLOWEST_US: AtomicU64 = AtomicU64::new(0);
 /// Parses, opens and partly replays a text, as the page does. Returns whether it was accepted.
 fn open(text: &str) -> Result<bool, TestCaseError> {
     let begun = Instant::now();
-    let (opened, bytes) = memory_of(|| -> Result<(Document, Timeline), String> {
-        let document = Document::from_text(text).map_err(|why| why.to_string())?;
+    let (opened, bytes) = memory_of(|| -> Result<(RunDocument, Timeline), String> {
+        let document = RunDocument::from_text(text).map_err(|why| why.to_string())?;
         let timeline = Timeline::open(&document).map_err(|why| why.to_string())?;
         Ok((document, timeline))
     });
     prop_assert!(bytes < BYTES_MAX, "{} bytes", bytes);
     let result = match opened {
         Ok((document, mut timeline)) => {
-            let target = document.open.events.map_or(Target::End, Target::Events);
+            let target = document.open.events.map_or(SeekTarget::End, SeekTarget::Events);
             timeline.seek(target, EVENTS);
             let events = timeline.run().world().events();
             prop_assert!(events <= EVENTS + 100, "{} events", events);
             prop_assert_eq!(document.check(), Ok(()));
             // An accepted document must survive a round trip.
-            let again = Document::from_text(&document.to_json());
+            let again = RunDocument::from_text(&document.to_json());
             prop_assert!(again.as_ref() == Ok(&document), "{}", text);
             Ok(true)
         }
@@ -119,14 +120,14 @@ fn is_helpful(why: &str) -> Result<(), TestCaseError> {
 }
 
 /// Returns documents that use every feature of the format.
-fn documents() -> Vec<Document> {
+fn documents() -> Vec<RunDocument> {
     let read = |text: String| Recording::from_json(&text).expect("it is a recording");
-    let mut documents: Vec<Document> =
-        recordings().into_iter().map(|text| Document::of(read(text))).collect();
+    let mut documents: Vec<RunDocument> =
+        recordings().into_iter().map(|text| RunDocument::of(read(text))).collect();
     let whole = documents[1].clone();
     for document in &mut documents {
         document.name = "A run “of mine” <b>1</b>".into();
-        document.open = Opening { events: Some(20), playing: true };
+        document.open = InitialPlayback { events: Some(20), playing: true };
         let run = Run::from_start(
             &document.branches[0].recording.setup,
             document.branches[0].recording.start.clone(),
@@ -143,9 +144,9 @@ fn documents() -> Vec<Document> {
 }
 
 /// A small seeded random number generator.
-struct Dice(u64);
+struct MutationRng(u64);
 
-impl Dice {
+impl MutationRng {
     fn roll(&mut self, below: usize) -> usize {
         self.0 = (self.0 ^ (self.0 >> 31)).wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(0x1234_5677);
         ((self.0 >> 33) % below.max(1) as u64) as usize
@@ -153,7 +154,7 @@ impl Dice {
 }
 
 /// Picks a random node of a JSON value.
-fn place<'a>(value: &'a mut Value, dice: &mut Dice) -> &'a mut Value {
+fn place<'a>(value: &'a mut Value, dice: &mut MutationRng) -> &'a mut Value {
     let size = match value {
         Value::Object(fields) => fields.len(),
         Value::Array(list) => list.len(),
@@ -171,7 +172,7 @@ fn place<'a>(value: &'a mut Value, dice: &mut Dice) -> &'a mut Value {
 }
 
 /// Returns an unexpected or oversized JSON value.
-fn odd(dice: &mut Dice) -> Value {
+fn unexpected_value(dice: &mut MutationRng) -> Value {
     match dice.roll(24) {
         0 => json!(u64::MAX),
         1 => json!(-1),
@@ -206,7 +207,7 @@ fn odd(dice: &mut Dice) -> Value {
 }
 
 /// Applies a structure-aware mutation to a document.
-fn bend(value: &mut Value, dice: &mut Dice) {
+fn mutate_structure(value: &mut Value, dice: &mut MutationRng) {
     for _ in 0..=dice.roll(3) {
         let other = place(&mut value.clone(), dice).clone();
         let here = place(value, dice);
@@ -227,7 +228,7 @@ fn bend(value: &mut Value, dice: &mut Dice) {
                 *number = near.into();
             }
             (3, here) => *here = other,
-            (_, here) => *here = odd(dice),
+            (_, here) => *here = unexpected_value(dice),
         }
     }
 }
@@ -237,10 +238,10 @@ fn texts() -> impl Strategy<Value = String> {
     let documents = documents();
     let values: Vec<Value> =
         documents.iter().map(|one| serde_json::to_value(one).expect("plain data")).collect();
-    let whole = documents.iter().map(Document::to_json).collect();
+    let whole = documents.iter().map(RunDocument::to_json).collect();
     let bent = (proptest::sample::select(values), any::<u64>()).prop_map(|(mut value, seed)| {
-        let mut dice = Dice(seed);
-        bend(&mut value, &mut dice);
+        let mut dice = MutationRng(seed);
+        mutate_structure(&mut value, &mut dice);
         let text = value.to_string();
         match dice.roll(12) {
             0 => format!("{text}{text}"),
@@ -249,7 +250,7 @@ fn texts() -> impl Strategy<Value = String> {
             _ => text,
         }
     });
-    prop_oneof![4 => bent, 3 => spoiled_of(whole)]
+    prop_oneof![4 => bent, 3 => mutated_texts(whole)]
 }
 
 /// Encodes arbitrary bytes as a link, ignoring the limit on its length.
@@ -263,7 +264,7 @@ fn links() -> impl Strategy<Value = String> {
     assert!(whole.len() > 8, "most of them fit into a link");
     let packed = |text: &str| compress_to_vec_zlib(text.as_bytes(), 6);
     let damaged = (texts(), any::<u64>()).prop_map(move |(text, seed)| {
-        let (mut bytes, mut dice) = (packed(&text), Dice(seed));
+        let (mut bytes, mut dice) = (packed(&text), MutationRng(seed));
         match dice.roll(6) {
             0 => bytes.truncate(dice.roll(bytes.len())),
             1 => bytes.extend_from_within(..),
@@ -277,7 +278,7 @@ fn links() -> impl Strategy<Value = String> {
         link(&bytes)
     });
     let bombs = (any::<u64>(), proptest::collection::vec(any::<u8>(), 0..40)).prop_map(|(seed, noise)| {
-        let mut dice = Dice(seed);
+        let mut dice = MutationRng(seed);
         let letter = b" [{\"0a"[dice.roll(6)];
         // Streams that inflate beyond a link's limit. Some begin like a valid document.
         let mut bytes = br#"{"wavetank":1,"name":""#.repeat(dice.roll(2));
@@ -286,7 +287,7 @@ fn links() -> impl Strategy<Value = String> {
         link(&compress_to_vec_zlib(&bytes, 1 + dice.roll(9) as u8))
     });
     let bent = texts().prop_map(move |text| link(&packed(&text)));
-    prop_oneof![8 => spoiled_of(whole), 6 => bent, 4 => damaged, 1 => bombs]
+    prop_oneof![8 => mutated_texts(whole), 6 => bent, 4 => damaged, 1 => bombs]
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 use std::sync::LazyLock;
-use wavetank_guest::Stage;
+use wavetank_guest::CourseStage;
 
 /// The interpreter itself. `python3` may be a version manager's script, which takes longer to start than most servers run.
 static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
@@ -15,33 +15,33 @@ static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
 
 /// How a server keeps time: all its timers take `factor` times as long, and it may poll deadlines instead.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Style {
+pub struct TimerStyle {
     factor: f64,
     polls: bool,
 }
 
-pub const PLAIN: Style = Style { factor: 1.0, polls: false };
+pub const PLAIN: TimerStyle = TimerStyle { factor: 1.0, polls: false };
 /// The timer styles besides the default. Their election timeouts are 50 to 100 ms, the paper's, or 2.4 to 4.8
 /// s.
-pub const OTHER_STYLES: [Style; 5] = [
-    Style { factor: 1.0, polls: true },
-    Style { factor: 16.0, polls: false },
-    Style { factor: 0.334, polls: true },
-    Style { factor: 0.334, polls: false },
-    Style { factor: 16.0, polls: true },
+pub const OTHER_STYLES: [TimerStyle; 5] = [
+    TimerStyle { factor: 1.0, polls: true },
+    TimerStyle { factor: 16.0, polls: false },
+    TimerStyle { factor: 0.334, polls: true },
+    TimerStyle { factor: 0.334, polls: false },
+    TimerStyle { factor: 16.0, polls: true },
 ];
 
-pub struct Patch {
+pub struct SolutionPatch {
     pub name: String,
     /// The checks that are accepted as a diagnosis of the planted mistake.
     pub checks: Vec<String>,
     /// The stage that must detect the mistake, or that a legal variant affects most.
-    pub stage: Option<Stage>,
+    pub stage: Option<CourseStage>,
     /// Pairs of whole source lines and their replacements.
     hunks: Vec<(String, String)>,
 }
 
-pub fn read(text: &str) -> Vec<Patch> {
+pub fn read(text: &str) -> Vec<SolutionPatch> {
     let patch = |block: &str| {
         let (head, body) = block.split_once('\n').unwrap();
         let (name, checks) = head.split_once(": ").unwrap_or((head, ""));
@@ -52,13 +52,18 @@ pub fn read(text: &str) -> Vec<Patch> {
         };
         let hunks = body.split("\n@\n").map(|hunk| (lines(hunk, '-'), lines(hunk, '+'))).collect();
         let stage = body.lines().find_map(|line| line.strip_prefix("stage "));
-        let stage = stage.map(|number| Stage::ALL[number.parse::<usize>().unwrap() - 1]);
-        Patch { name: name.into(), checks: checks.split('|').map(String::from).collect(), stage, hunks }
+        let stage = stage.map(|number| CourseStage::ALL[number.parse::<usize>().unwrap() - 1]);
+        SolutionPatch {
+            name: name.into(),
+            checks: checks.split('|').map(String::from).collect(),
+            stage,
+            hunks,
+        }
     };
     text.split("\n## ").skip(1).map(patch).collect()
 }
 
-impl Patch {
+impl SolutionPatch {
     pub fn source(&self) -> String {
         self.hunks.iter().fold(include_str!("solution.py").to_owned(), |source, (old, new)| {
             let old = format!("\n{old}");
@@ -73,7 +78,7 @@ impl Patch {
 
     /// Writes the patched server beside `wavetank.py`, and returns the command that runs it with this timer
     /// style.
-    pub fn styled_command(&self, style: Style) -> Vec<OsString> {
+    pub fn styled_command(&self, style: TimerStyle) -> Vec<OsString> {
         // Tests run at the same time, and must not rewrite each other's files.
         let test = std::thread::current().name().unwrap_or_default().replace(':', "-");
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("patched").join(test).join(&self.name);

@@ -1,34 +1,34 @@
 //! Tests the recordings of failed tests: they replay without the server's code, refuse actions that need it,
 //! and never panic when damaged.
 
-use crate::own::own;
+use crate::own_server::own;
 use crate::{LIMIT, first_failure};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
-use wavetank::explain::{Scene, sentence};
-use wavetank::explore::{Target, at_rest, shrink};
+use wavetank::explain::{TraceContext, sentence};
+use wavetank::explore::{FuzzTarget, bring_to_rest, shrink};
 use wavetank::raft::{Index, Options, Rule, ServerId};
 use wavetank::sim::Action;
-use wavetank::timeline::{Actor, Document, Recording, Run, Start, Timeline};
-use wavetank_guest::{Failure, Suite};
+use wavetank::timeline::{Recording, Run, RunDocument, RunDriver, StartState, Timeline};
+use wavetank_guest::{GuestTestFailure, GuestTestSuite};
 
-fn drill() -> Failure {
+fn drill() -> GuestTestFailure {
     first_failure(&own(Options::default(), &[Rule::OneVotePerTerm])).unwrap()
 }
 
-fn storm() -> Failure {
+fn storm() -> GuestTestFailure {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
-    let suite = Suite::new(&start, LIMIT, 1);
-    (0..200).find_map(|seed| suite.storm(seed, false).failure).unwrap()
+    let suite = GuestTestSuite::new(&start, LIMIT, 1);
+    (0..200).find_map(|seed| suite.test_fault_run(seed, false).failure).unwrap()
 }
 
-fn recording(failure: &Failure) -> Recording {
+fn recording(failure: &GuestTestFailure) -> Recording {
     let saved = failure.run.as_ref().unwrap().to_json();
-    Document::from_text(&saved).unwrap().branches.remove(0).recording
+    RunDocument::from_text(&saved).unwrap().branches.remove(0).recording
 }
 
 fn story(run: &Run) -> Vec<String> {
-    run.events().iter().map(|event| sentence(event, Scene::of(run)).to_string()).collect()
+    run.events().iter().map(|event| sentence(event, TraceContext::of(run)).to_string()).collect()
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn a_storm_replays_to_its_last_step_and_stops_there() {
     assert!(
         change.after.last_index < change.before.last_index && change.after.last_index > Index(0),
         "{}",
-        failure.told()
+        failure.to_terminal_text()
     );
     assert!(story(&run).iter().all(|line| !line.contains("gives no answer")));
     assert_eq!(run.step(), None);
@@ -60,8 +60,9 @@ fn a_storm_replays_to_its_last_step_and_stops_there() {
 #[test]
 fn every_failing_storm_fails_again_when_it_is_replayed() {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
-    let suite = Suite::new(&start, LIMIT, 1);
-    let failures: Vec<Failure> = (0..20).filter_map(|seed| suite.storm(seed, false).failure).collect();
+    let suite = GuestTestSuite::new(&start, LIMIT, 1);
+    let failures: Vec<GuestTestFailure> =
+        (0..20).filter_map(|seed| suite.test_fault_run(seed, false).failure).collect();
     assert!(failures.len() > 5 && failures.iter().all(|failure| failure.run.is_some()), "{failures:#?}");
 }
 
@@ -73,9 +74,9 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
     let refusal = Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string();
     assert!(refusal.contains("code that is not in this file"), "{refusal}");
     let reasons = [
-        at_rest(&run).err().unwrap(),
-        shrink(&recording, &Target::Any, 10, |_, _| true).unwrap_err().to_string(),
-        wavetank::explain::ballot(run.world(), s1).unwrap_err(),
+        bring_to_rest(&run).err().unwrap(),
+        shrink(&recording, &FuzzTarget::Any, 10, |_, _| true).unwrap_err().to_string(),
+        wavetank::explain::forecast_election(run.world(), s1).unwrap_err(),
     ];
     for reason in reasons {
         assert!(reason.contains("other code"), "{reason}");
@@ -86,12 +87,12 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
 fn only_a_recording_with_answers_has_the_format_that_earlier_releases_refuse() {
     let recording = recording(&drill());
     assert_eq!(recording.format, 2);
-    assert_eq!(Recording::new(recording.setup, Start::Empty).format, 1);
+    assert_eq!(Recording::new(recording.setup, StartState::Empty).format, 1);
 }
 
 #[test]
 fn a_stored_run_replays_to_its_digest() {
-    let document = Document::from_text(include_str!("../golden/guest.wavetank.json")).unwrap();
+    let document = RunDocument::from_text(include_str!("../golden/guest.wavetank.json")).unwrap();
     let branch = document.branch().unwrap();
     let run = Run::replay(&branch.recording).unwrap();
     assert_eq!(run.digest(), branch.marks.last().unwrap().digest);
@@ -103,14 +104,14 @@ fn damaged_answers_never_panic() {
     let dice = &mut Xoshiro256PlusPlus::seed_from_u64(1);
     let (mut refused, mut opened) = (0, 0);
     for recording in [recording(&drill()), recording(&storm())] {
-        let Start::State(text) = &recording.start else { panic!("answers are in the start") };
+        let StartState::State(text) = &recording.start else { panic!("answers are in the start") };
         for _ in 0..if crate::is_long() { 5000 } else { 500 } {
             let mut words: Vec<&str> = text.split(' ').collect();
             for _ in 0..dice.random_range(1..4) {
                 let at = dice.random_range(0..words.len());
                 words[at] = ["0", "1", "2", "3", "4", "7", "9", "1099511627775"][dice.random_range(0..8)];
             }
-            match Run::replay(&Recording { start: Start::State(words.join(" ")), ..recording.clone() }) {
+            match Run::replay(&Recording { start: StartState::State(words.join(" ")), ..recording.clone() }) {
                 Ok(run) => opened += story(&run).len().min(1),
                 Err(_) => refused += 1,
             }

@@ -6,14 +6,14 @@
 //! After an intended change, regenerate the list:
 //! `WAVETANK_GOLDEN=write cargo test --test locale digests::`.
 
-use crate::common::digests as storms;
 use crate::common::golden_fault_runs as golden;
+use crate::common::seeded_fault_runs as storms;
 
 use std::fs;
 use std::time::Instant;
 use wavetank::i18n;
 use wavetank::raft::Rule;
-use wavetank::timeline::{Document, Run, SEMANTICS};
+use wavetank::timeline::{Run, RunDocument, SEMANTICS};
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/storms.txt");
 /// The number of fault runs of each kind in the golden file.
@@ -23,15 +23,15 @@ const BY_HAND: u64 = 10;
 
 /// Formats a run as a line of the golden file.
 fn line(name: &str, run: &Run) -> String {
-    let link = Document::of(run.recording()).to_link().expect("a storm is short enough for a link");
+    let link = RunDocument::of(run.recording()).to_link().expect("a storm is short enough for a link");
     format!("{name}\t{}\t{}\t{link}\n", run.digest(), run.world().events())
 }
 
 /// Generates the golden file's content from the current fault generator.
 fn made_anew() -> String {
-    let plain = (0..STORMS).map(|seed| line(&format!("figure2 {seed}"), &storms::storm(seed)));
-    let all = (0..STORMS).map(|seed| line(&format!("all {seed}"), &storms::storm_of_all(seed)));
-    let by_hand = (0..BY_HAND).map(|seed| line(&format!("by hand {seed}"), &storms::storm_by_hand(seed)));
+    let plain = (0..STORMS).map(|seed| line(&format!("figure2 {seed}"), &storms::fault_run(seed)));
+    let all = (0..STORMS).map(|seed| line(&format!("all {seed}"), &storms::extended_fault_run(seed)));
+    let by_hand = (0..BY_HAND).map(|seed| line(&format!("by hand {seed}"), &storms::manual_fault_run(seed)));
     plain.chain(all).chain(by_hand).collect()
 }
 
@@ -51,7 +51,7 @@ fn the_storms_that_are_kept_are_of_this_meaning_and_of_every_size() {
     let list = fs::read_to_string(GOLDEN).expect("the list is there");
     let mut sizes = std::collections::BTreeSet::new();
     for link in list.lines().filter_map(|line| line.rsplit_once('\t')).map(|(_, link)| link) {
-        let recording = Document::from_text(link).expect("it opens").branches.remove(0).recording;
+        let recording = RunDocument::from_text(link).expect("it opens").branches.remove(0).recording;
         assert_eq!(recording.semantics, SEMANTICS);
         assert!(recording.actions.len() > 5, "{}", recording.actions.len());
         sizes.insert(recording.setup.servers);
@@ -63,8 +63,8 @@ fn the_storms_that_are_kept_are_of_this_meaning_and_of_every_size() {
 #[test]
 fn no_promise_falls_in_the_storms_of_this_version() {
     for seed in 0..20 {
-        assert_eq!(storms::storm(seed).violations(), [], "seed {seed}");
-        assert_eq!(storms::storm_of_all(seed).violations(), [], "seed {seed} over all of Raft");
+        assert_eq!(storms::fault_run(seed).violations(), [], "seed {seed}");
+        assert_eq!(storms::extended_fault_run(seed).violations(), [], "seed {seed} over all of Raft");
     }
 }
 
@@ -72,10 +72,10 @@ fn no_promise_falls_in_the_storms_of_this_version() {
 #[test]
 fn no_word_of_the_catalogue_reaches_a_digest() {
     let _catalog = crate::lock_catalog();
-    let digests = || (0..STORMS).map(|seed| storms::storm_of_all(seed).digest()).collect::<Vec<_>>();
+    let digests = || (0..STORMS).map(|seed| storms::extended_fault_run(seed).digest()).collect::<Vec<_>>();
     let before = digests();
     let other: String = i18n::names().iter().map(|name| format!("{name} = ?\n")).collect();
-    i18n::speak(&other);
+    i18n::set_catalogue(&other);
     assert_eq!(Rule::OneVotePerTerm.title().to_string(), "?", "the other language is in force");
     assert_eq!(digests(), before);
 }

@@ -4,8 +4,8 @@
 mod common;
 
 mod digests;
+mod fluent_conformance;
 mod plurals;
-mod words;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -13,6 +13,6 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 fn lock_catalog() -> MutexGuard<'static, ()> {
     static CATALOG: Mutex<()> = Mutex::new(());
     let guard = CATALOG.lock().unwrap_or_else(PoisonError::into_inner);
-    wavetank::i18n::speak("");
+    wavetank::i18n::set_catalogue("");
     guard
 }

@@ -1,6 +1,6 @@
 //! Tests that messages use the singular for a count of 1.
 
-use wavetank::i18n::{Arg, Said, names};
+use wavetank::i18n::{LocalizedText, TextArgument, names};
 
 /// The arguments that count something of which there may be just one.
 const COUNTS: &str = "actions depth entries events_a keys moments of of_old rate states steps tries votes";
@@ -17,8 +17,8 @@ fn no_message_has_a_plural_for_one_thing() {
     let mut wrong = Vec::new();
     for name in names().into_iter().filter(|name| !NEVER_ONE.contains(&name.as_str())) {
         for flag in [false, true] {
-            let mut said = Said::new(name.clone().leak());
-            COUNTS.split(' ').for_each(|count| said.set(count, Arg::Number(1)));
+            let mut said = LocalizedText::new(name.clone().leak());
+            COUNTS.split(' ').for_each(|count| said.set(count, TextArgument::Number(1)));
             ["advised", "joint", "majority"].into_iter().for_each(|name| said.set(name, flag.into()));
             said.set("voters", "S1".into());
             let text = said.to_string();

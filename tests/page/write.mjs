@@ -71,7 +71,7 @@ export async function verdict(page, start = () => control(page, "test").click())
   return page.locator(".write-verdict").textContent();
 }
 
-/** Runs a job of crates/guest/src/jobs.rs in a sandbox, without the interface, and returns the judge's reply. */
+/** Runs a job of crates/guest/src/page_jobs.rs in a sandbox, without the interface, and returns the judge's reply. */
 export const judge = (page, language, source, job) =>
   page.evaluate((given) => {
     const pool = window.wavetankWrite.createPool(given.language);

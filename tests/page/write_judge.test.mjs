@@ -10,7 +10,7 @@ const STAGES = ["Vote", "Win", "Lead", "Follow", "Commit", "Survive"];
 
 const assertPassed = (reply, name) => assert.deepEqual(Object.keys(reply), ["Passed"], `${name}: ${JSON.stringify(reply.Failed?.verdict ?? reply)}`);
 
-/** tests/guest/planted.rs gives all mistakes and variants to the same judge. Here a few test the runtime, and all in `--long`. */
+/** tests/guest/planted_mistakes.rs gives all mistakes and variants to the same judge. Here a few test the runtime, and all in `--long`. */
 function sample(file, names) {
   const all = patched(file);
   return UNLESS_LONG ? names.map((name) => all.find((server) => server.name === name)) : all;

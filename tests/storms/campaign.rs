@@ -2,18 +2,20 @@
 //! rule that is off must be detected. Half of the runs then heal all servers, and half only a random
 //! majority.
 
-use crate::common::storms;
+use crate::common::rule_detection;
 use crate::common::{least, seeds};
 
+use rule_detection::for_seeds;
 use std::time::Instant;
-use storms::for_seeds;
-use wavetank::check::Checker;
-use wavetank::explore::{Counts, Judge, Plan, STORM_US, weather};
+use wavetank::check::PropertyChecker;
+use wavetank::explore::{EventCounts, FAULT_DURATION_US, FaultPlan, FaultRunObserver, inject_faults};
 use wavetank::kv::Op;
 use wavetank::raft::{
-    AppendOutcome, Body, Guard, Index, Observer, Rule, Rules, ServerId, ServerSet, TimerRange,
+    AppendOutcome, Guard, GuardObserver, Index, MessageBody, Rule, Rules, ServerId, ServerSet, TimerRange,
 };
-use wavetank::sim::{Action, Content, Event, Seed, Server, Stepped, Watch, World, chaos, notation};
+use wavetank::sim::{
+    Action, Event, PacketContent, Seed, Server, StepReport, World, WorldObserver, chaos, notation,
+};
 
 const SEEDS: u64 = 2000;
 /// One seed in this many is traced, so that its events can be counted. Tracing does not change a run.
@@ -27,12 +29,12 @@ const EQUAL_WITHIN_US: u64 = 15_000_000;
 const JUDGED_AFTER_US: u64 = 12_000_000;
 
 /// A checker that also counts events.
-struct Tally {
-    checker: Checker,
-    counts: Counts,
+struct CountingChecker {
+    checker: PropertyChecker,
+    counts: EventCounts,
 }
 
-impl Observer for Tally {
+impl GuardObserver for CountingChecker {
     fn watches(&self) -> bool {
         true
     }
@@ -40,33 +42,33 @@ impl Observer for Tally {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Tally {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
-        self.checker.look(world, step);
+impl WorldObserver for CountingChecker {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+        self.checker.check_step(world, step);
         self.counts.happened(&event.expect("one who watches is told"));
     }
 }
 
-impl Judge for Tally {
-    fn checker(&self) -> &Checker {
+impl FaultRunObserver for CountingChecker {
+    fn checker(&self) -> &PropertyChecker {
         &self.checker
     }
 }
 
 /// Returns the world and the planned faults for a seed, with these rules.
-fn storm(seed: u64, rules: Rules) -> (World, Vec<(u64, Action)>) {
-    let (setup, actions) = Plan::Figure2.draw(seed, 0, STORM_US, rules, |_| {});
+fn plan_fault_run(seed: u64, rules: Rules) -> (World, Vec<(u64, Action)>) {
+    let (setup, actions) = FaultPlan::Figure2.sample(seed, 0, FAULT_DURATION_US, rules, |_| {});
     (World::new(&setup), actions)
 }
 
 /// Returns the healed servers.
-fn concerned(world: &World, majority: ServerSet) -> Vec<&Server> {
+fn healed_servers(world: &World, majority: ServerSet) -> Vec<&Server> {
     majority.iter().filter_map(|id| world.server(id)).collect()
 }
 
 /// Returns the leader of the healed servers, if all of them know it.
 fn settled_leader(world: &World, majority: ServerSet) -> Option<ServerId> {
-    let servers = concerned(world, majority);
+    let servers = healed_servers(world, majority);
     let leaders: Vec<&&Server> = servers.iter().filter(|server| server.node.is_leader()).collect();
     let [leader] = leaders[..] else { return None };
     let knows =
@@ -77,7 +79,7 @@ fn settled_leader(world: &World, majority: ServerSet) -> Option<ServerId> {
 /// Returns whether the healed servers have equal logs, commit indexes and stores, with everything committed
 /// and applied.
 fn all_equal(world: &World, majority: ServerSet) -> bool {
-    let servers = concerned(world, majority);
+    let servers = healed_servers(world, majority);
     servers.iter().all(|server| {
         let node = &server.node;
         node.log() == servers[0].node.log()
@@ -87,7 +89,7 @@ fn all_equal(world: &World, majority: ServerSet) -> bool {
     })
 }
 
-fn run_until_it_holds<J: Judge>(
+fn run_until_it_holds<J: FaultRunObserver>(
     world: &mut World,
     within_us: u64,
     judge: &mut J,
@@ -105,21 +107,21 @@ fn run_until_it_holds<J: Judge>(
 
 /// Injects faults for a minute and heals them. Asserts that no property is violated and that the cluster
 /// converges.
-fn survive<J: Judge>(seed: u64, make: impl Fn(Checker) -> J) -> (Counts, J) {
-    let (mut world, actions) = storm(seed, Rules::ALL_ON);
-    let mut judge = make(Checker::new(&world));
-    let done = weather(&mut world, actions, STORM_US, &mut judge);
-    let mut counts = Counts::default();
+fn survive<J: FaultRunObserver>(seed: u64, make: impl Fn(PropertyChecker) -> J) -> (EventCounts, J) {
+    let (mut world, actions) = plan_fault_run(seed, Rules::ALL_ON);
+    let mut judge = make(PropertyChecker::new(&world));
+    let done = inject_faults(&mut world, actions, FAULT_DURATION_US, &mut judge);
+    let mut counts = EventCounts::default();
     counts.ended(&world, judge.checker());
     counts.count("seeds", 1);
     counts.count("seeds that committed", u64::from(judge.checker().committed() > Index(0)));
     let crashes = done.iter().filter(|stamped| matches!(stamped.action, Action::Crash { .. })).count();
     counts.count("crashes planned", crashes as u64);
-    let majority = chaos::heals_a_majority_only(Seed(seed)).then(|| chaos::calm_majority(&world)).flatten();
+    let majority = chaos::heals_a_majority_only(Seed(seed)).then(|| chaos::heal_majority(&world)).flatten();
     counts.count("seeds that ended for a majority", u64::from(majority.is_some()));
     let (among, actions) = match majority {
         Some(calm) => (calm.majority, calm.actions),
-        None => (world.ids().collect(), chaos::calm(&world)),
+        None => (world.ids().collect(), chaos::heal_all(&world)),
     };
     for action in actions {
         world.act(&action, &mut judge).unwrap_or_else(|why| panic!("seed {seed}: {action:?}: {why}"));
@@ -149,14 +151,15 @@ fn no_promise_falls_in_two_thousand_storms_and_every_cluster_recovers() {
     let (begun, seeds) = (Instant::now(), seeds(SEEDS));
     let each = for_seeds(seeds, |seed| {
         if seed % TALLY_EVERY == 0 {
-            let (mut counts, judge) = survive(seed, |checker| Tally { checker, counts: Counts::default() });
+            let (mut counts, judge) =
+                survive(seed, |checker| CountingChecker { checker, counts: EventCounts::default() });
             counts.add(&judge.counts);
             counts
         } else {
             survive(seed, |checker| checker).0
         }
     });
-    let mut all = Counts::default();
+    let mut all = EventCounts::default();
     each.iter().for_each(|counts| all.add(counts));
     println!("{all:#?}\nin {:.1} s", begun.elapsed().as_secs_f64());
 
@@ -195,16 +198,16 @@ fn a_storm_catches_a_broken_rule() {
         // Figure 8.
         (Rule::CommitOnlyCurrentTerm, 40),
     ];
-    storms::assert_caught(&rules, |seed| chaos::plan(Seed(seed), 0, STORM_US));
+    rule_detection::assert_caught(&rules, |seed| chaos::plan(Seed(seed), 0, FAULT_DURATION_US));
 }
 
 /// Checks that each message leaves only after the state that it reports is on its sender's disk.
-struct Customs {
+struct PersistBeforeSendCheck {
     looked: u64,
     waited: u64,
 }
 
-impl Observer for Customs {
+impl GuardObserver for PersistBeforeSendCheck {
     fn watches(&self) -> bool {
         true
     }
@@ -212,28 +215,29 @@ impl Observer for Customs {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Customs {
-    fn happened(&mut self, world: &World, _: &Stepped, event: Option<Event>) {
+impl WorldObserver for PersistBeforeSendCheck {
+    fn happened(&mut self, world: &World, _: &StepReport, event: Option<Event>) {
         let event = event.expect("one who watches is told");
         self.waited += u64::from(event.waiting);
         for name in event.sent.iter() {
             let Some(packet) = world.network().packet(*name) else { continue };
-            let Content::Raft(message) = &packet.content else { continue };
+            let PacketContent::Raft(message) = &packet.content else { continue };
             self.looked += 1;
             let sender = world.server(message.from).expect("a server sent it");
             let (node, disk) = (&sender.node, &sender.disk.durable);
             assert!(disk.hard.term >= message.term, "it bears a term that is not on disk: {message:?}");
             let voted = match message.body {
-                Body::RequestVote { .. } => Some(message.from),
-                Body::RequestVoteReply { granted: true, .. } => Some(message.to),
+                MessageBody::RequestVote { .. } => Some(message.from),
+                MessageBody::RequestVoteReply { granted: true, .. } => Some(message.to),
                 _ => None,
             };
             if voted.is_some() && disk.hard.term == message.term {
                 assert_eq!(disk.hard.voted_for, voted, "the vote is not on disk: {message:?}");
             }
             // Where the term has moved on, the log may have been changed by another leader since.
-            if let Body::AppendEntriesReply { prev_index, count, outcome: AppendOutcome::Success, .. } =
-                message.body
+            if let MessageBody::AppendEntriesReply {
+                prev_index, count, outcome: AppendOutcome::Success, ..
+            } = message.body
                 && node.term() == message.term
             {
                 let upto = Index(prev_index.0 + count);
@@ -249,7 +253,7 @@ impl Watch for Customs {
 #[test]
 fn nothing_leaves_a_server_before_what_it_promises_is_on_its_disk() {
     let counts = for_seeds(seeds(400), |seed| {
-        let (mut setup, mut actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, STORM_US);
+        let (mut setup, mut actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, FAULT_DURATION_US);
         // Disks so slow that elections overtake them.
         let slow = TimerRange { min_us: 0, max_us: 400_000 + 400_000 * (seed % 4) };
         setup.options.fsync = slow;
@@ -259,7 +263,7 @@ fn nothing_leaves_a_server_before_what_it_promises_is_on_its_disk() {
             }
         }
         let mut world = World::new(&setup);
-        let mut customs = Customs { looked: 0, waited: 0 };
+        let mut customs = PersistBeforeSendCheck { looked: 0, waited: 0 };
         for (at_us, action) in actions {
             world.run_until(at_us, &mut customs);
             let _ = world.act(&action, &mut customs);

@@ -8,18 +8,22 @@
 //! `WAVETANK_SEEDS=100000 cargo test --release -p storms campaign_all::` runs more seeds, and
 //! `WAVETANK_SEED=17` only that one.
 
-use crate::common::storms;
+use crate::common::rule_detection;
 
+use rule_detection::for_seeds;
 use std::collections::BTreeMap;
 use std::time::Instant;
-use storms::for_seeds;
-use wavetank::check::Checker;
-use wavetank::explore::{Counts, Ending, Judge, STORM_US, subside, weather};
-use wavetank::kv::{Op, Output};
-use wavetank::raft::{Change, Configuration, Guard, Observer, Payload, Rule, ServerId, ServerSet, quorum};
+use wavetank::check::PropertyChecker;
+use wavetank::explore::{
+    EventCounts, FAULT_DURATION_US, FaultRunObserver, HealingMode, heal_and_settle, inject_faults,
+};
+use wavetank::kv::{KvOutput, Op};
+use wavetank::raft::{
+    ConfigChange, Configuration, Guard, GuardObserver, Payload, Rule, ServerId, ServerSet, quorum,
+};
 use wavetank::sim::{
-    Action, ClientId, Event, Finished, Options, Outcome, Seed, Server, Setup, Stepped, Watch, World, chaos,
-    notation,
+    Action, ClientId, Event, FinishedRequest, RequestOutcome, Seed, Server, Setup, SimOptions, StepReport,
+    World, WorldObserver, chaos, notation,
 };
 
 const SEEDS: u64 = 2000;
@@ -31,9 +35,9 @@ const LEADER_WITHIN_US: u64 = 20_000_000;
 const EQUAL_WITHIN_US: u64 = 10_000_000;
 
 /// A checker that also verifies the results that clients receive.
-struct Witness {
-    checker: Checker,
-    counts: Counts,
+struct ClientResultChecker {
+    checker: PropertyChecker,
+    counts: EventCounts,
     /// Whether clients have sessions from the start to the end, and none but C2 writes to its keys.
     sessions: bool,
     /// For each key of the background client, the acknowledged values and their times.
@@ -44,7 +48,7 @@ struct Witness {
     wrong: Option<String>,
 }
 
-impl Observer for Witness {
+impl GuardObserver for ClientResultChecker {
     fn watches(&self) -> bool {
         true
     }
@@ -54,27 +58,27 @@ impl Observer for Witness {
     }
 }
 
-impl Watch for Witness {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
-        self.checker.look(world, step);
+impl WorldObserver for ClientResultChecker {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+        self.checker.check_step(world, step);
         let event = event.expect("one who watches is told");
         self.counts.happened(&event);
         if let Some(finished) = &event.finished {
-            self.hear(finished);
+            self.check_result(finished);
         }
     }
 }
 
-impl Witness {
+impl ClientResultChecker {
     /// Checks and records the outcome of a client's request.
-    fn hear(&mut self, finished: &Finished) {
-        let Finished { client, op, called_us, returned_us, outcome, .. } = finished;
+    fn check_result(&mut self, finished: &FinishedRequest) {
+        let FinishedRequest { client, op, called_us, returned_us, outcome, .. } = finished;
         match (op, outcome) {
-            (Op::Put { key, value }, Outcome::Done(_)) if *client == ClientId(2) => {
+            (Op::Put { key, value }, RequestOutcome::Done(_)) if *client == ClientId(2) => {
                 let known = self.acknowledged.entry(key.clone()).or_default();
                 known.push((*returned_us, value.parse().expect("a number")));
             }
-            (Op::Get { key }, Outcome::Done(Output::Value(value))) => {
+            (Op::Get { key }, RequestOutcome::Done(KvOutput::Value(value))) => {
                 self.counts.count("reads answered", 1);
                 let value = value.as_ref().map_or(0, |value| value.parse().expect("a number"));
                 let known = self.acknowledged.get(key).into_iter().flatten();
@@ -85,8 +89,10 @@ impl Witness {
                     ));
                 }
             }
-            (Op::Increment { key }, Outcome::Done(_)) if key == "counter" => self.increments_done += 1,
-            (Op::Increment { key }, Outcome::Unknown) if key == "counter" => self.increments_unknown += 1,
+            (Op::Increment { key }, RequestOutcome::Done(_)) if key == "counter" => self.increments_done += 1,
+            (Op::Increment { key }, RequestOutcome::Unknown) if key == "counter" => {
+                self.increments_unknown += 1
+            }
             _ => {}
         }
     }
@@ -107,23 +113,23 @@ impl Witness {
     }
 }
 
-impl Judge for Witness {
-    fn checker(&self) -> &Checker {
+impl FaultRunObserver for ClientResultChecker {
+    fn checker(&self) -> &PropertyChecker {
         &self.checker
     }
 }
 
 /// Returns the server with the highest commitIndex among those that know a configuration.
-fn authority(world: &World) -> &Server {
+fn most_committed(world: &World) -> &Server {
     let knows = |server: &&Server| !server.node.configuration().members().is_empty();
     let known = world.servers().iter().filter(knows);
     known.max_by_key(|server| (server.node.commit(), server.node.term())).expect("there is one")
 }
 
 /// Returns the members of the last committed configuration, and of all later ones in any log.
-fn concerned(world: &World) -> ServerSet {
-    let commit = authority(world).node.commit();
-    let committed = authority(world).node.log().configuration_at(commit).members();
+fn possible_members(world: &World) -> ServerSet {
+    let commit = most_committed(world).node.commit();
+    let committed = most_committed(world).node.log().configuration_at(commit).members();
     let later = world.servers().iter().flat_map(|server| {
         let log = server.node.log();
         let entries = (log.first_index().0..).zip(log.iter());
@@ -138,15 +144,15 @@ fn concerned(world: &World) -> ServerSet {
 /// Returns the servers that a leader will add once they have caught up (D4.2.1).
 fn awaited(server: &Server) -> ServerSet {
     match server.node.leadership().and_then(|leading| leading.catch_up).map(|catch_up| catch_up.change) {
-        Some(Change::Add(id) | Change::Learner(id)) => [id].into_iter().collect(),
-        Some(Change::Joint { voters, learners, .. }) => voters.or(learners),
-        Some(Change::Remove(_) | Change::Leave) | None => ServerSet::EMPTY,
+        Some(ConfigChange::Add(id) | ConfigChange::Learner(id)) => [id].into_iter().collect(),
+        Some(ConfigChange::Joint { voters, learners, .. }) => voters.or(learners),
+        Some(ConfigChange::Remove(_) | ConfigChange::Leave) | None => ServerSet::EMPTY,
     }
 }
 
 /// Stops all servers outside `keep`. Without stickiness, removed servers would keep disrupting the cluster
 /// (D4.2.3).
-fn switch_off_others<J: Judge>(world: &mut World, keep: ServerSet, judge: &mut J) {
+fn switch_off_others<J: FaultRunObserver>(world: &mut World, keep: ServerSet, judge: &mut J) {
     let others: Vec<ServerId> = world.ids().filter(|id| !keep.contains(*id)).collect();
     for server in others {
         let _ = world.act(&Action::Crash { server }, judge);
@@ -199,7 +205,7 @@ fn all_equal(world: &World) -> bool {
         })
 }
 
-fn run_until_it_holds<J: Judge>(
+fn run_until_it_holds<J: FaultRunObserver>(
     world: &mut World,
     within_us: u64,
     judge: &mut J,
@@ -217,11 +223,11 @@ fn run_until_it_holds<J: Judge>(
 
 /// Recovers the cluster as an administrator would: heals all faults, and stops servers that are no longer
 /// members. Returns whether stickiness was needed.
-fn recover<J: Judge>(seed: u64, world: &mut World, judge: &mut J) -> bool {
-    for action in chaos::calm(world) {
+fn recover<J: FaultRunObserver>(seed: u64, world: &mut World, judge: &mut J) -> bool {
+    for action in chaos::heal_all(world) {
         world.act(&action, judge).unwrap_or_else(|why| panic!("seed {seed}: {action:?}: {why}"));
     }
-    switch_off_others(world, concerned(world), judge);
+    switch_off_others(world, possible_members(world), judge);
     // A leader that was cut off learns that it was replaced.
     world.run_until(world.now_us() + 1_000_000, judge);
     let mut found =
@@ -230,11 +236,11 @@ fn recover<J: Judge>(seed: u64, world: &mut World, judge: &mut J) -> bool {
     if disturbed {
         // Without stickiness a server that was removed, and is still a voter to its own knowledge, can
         // depose every leader before that has brought a new server's log up to date (D4.2.3).
-        let options = Options { stickiness: true, pre_vote: true, ..world.options().clone() };
+        let options = SimOptions { stickiness: true, pre_vote: true, ..world.options().clone() };
         let _ = world.act(&Action::SetOptions { options: options.into() }, judge);
         found = run_until_it_holds(world, LEADER_WITHIN_US, judge, |world, judge| has_leader(world, judge));
     }
-    let known = *authority(world).node.configuration();
+    let known = *most_committed(world).node.configuration();
     assert!(found, "seed {seed}: no leader after the storm: {known}\n{}", notation::write(world));
     let members = leader(world).expect("it was just seen").node.configuration().members();
     switch_off_others(world, members, judge);
@@ -245,14 +251,14 @@ fn recover<J: Judge>(seed: u64, world: &mut World, judge: &mut J) -> bool {
         equal,
         "seed {seed}: the members do not come together: {known}\n{}\n{:#?}",
         notation::write(world),
-        world.servers().iter().map(|s| (s.brief(), &s.store, s.node.role())).collect::<Vec<_>>()
+        world.servers().iter().map(|s| (s.summary(), &s.store, s.node.role())).collect::<Vec<_>>()
     );
     disturbed
 }
 
 /// Returns whether [`leader`] finds one, and otherwise helps: proposes a command, which a leader without a
 /// no-op needs in order to commit, and stops the servers that are in no configuration of its log.
-fn has_leader<J: Judge>(world: &mut World, judge: &mut J) -> bool {
+fn has_leader<J: FaultRunObserver>(world: &mut World, judge: &mut J) -> bool {
     if leader(world).is_some() {
         return true;
     }
@@ -275,18 +281,21 @@ fn has_sessions(setup: &Setup, actions: &[(u64, Action)]) -> bool {
 }
 
 /// Injects faults for a minute, heals them, and checks that the cluster recovers.
-fn survive<J: Judge>(seed: u64, make: impl Fn(Checker, bool) -> J) -> (Counts, J, World) {
-    let (setup, actions) = chaos::plan_of_all(Seed(seed), 0, STORM_US);
+fn survive<J: FaultRunObserver>(
+    seed: u64,
+    make: impl Fn(PropertyChecker, bool) -> J,
+) -> (EventCounts, J, World) {
+    let (setup, actions) = chaos::plan_with_extensions(Seed(seed), 0, FAULT_DURATION_US);
     let mut world = World::new(&setup);
-    let mut judge = make(Checker::new(&world), has_sessions(&setup, &actions));
-    weather(&mut world, actions, STORM_US, &mut judge);
+    let mut judge = make(PropertyChecker::new(&world), has_sessions(&setup, &actions));
+    inject_faults(&mut world, actions, FAULT_DURATION_US, &mut judge);
     let violations = judge.checker().violations();
     assert!(violations.is_empty(), "seed {seed}: {violations:#?}\n{}", notation::write(&world));
-    let mut counts = Counts::default();
+    let mut counts = EventCounts::default();
     counts.count("seeds", 1);
-    if chaos::heals_a_majority_only(Seed(seed)) && chaos::calm_majority(&world).is_some() {
+    if chaos::heals_a_majority_only(Seed(seed)) && chaos::heal_majority(&world).is_some() {
         counts.count("seeds that ended for a majority", 1);
-        counts.subsided(subside(&mut world, Ending::Majority, &mut judge, &mut Vec::new()));
+        counts.count_healing(heal_and_settle(&mut world, HealingMode::Majority, &mut judge, &mut Vec::new()));
     } else if can_recover(&world) {
         counts.count("seeds that recovered", 1);
         let disturbed = recover(seed, &mut world, &mut judge);
@@ -302,10 +311,10 @@ fn survive<J: Judge>(seed: u64, make: impl Fn(Checker, bool) -> J) -> (Counts, J
     (counts, judge, world)
 }
 
-fn witness(checker: Checker, sessions: bool) -> Witness {
-    Witness {
+fn witness(checker: PropertyChecker, sessions: bool) -> ClientResultChecker {
+    ClientResultChecker {
         checker,
-        counts: Counts::default(),
+        counts: EventCounts::default(),
         sessions,
         acknowledged: BTreeMap::new(),
         increments_done: 0,
@@ -314,7 +323,7 @@ fn witness(checker: Checker, sessions: bool) -> Witness {
     }
 }
 
-fn one(seed: u64) -> Counts {
+fn run_seed(seed: u64) -> EventCounts {
     if !seed.is_multiple_of(TRACE_EVERY) {
         return survive(seed, |checker, _| checker).0;
     }
@@ -337,10 +346,10 @@ fn no_promise_falls_in_two_thousand_storms_over_all_of_raft() {
         if std::env::var_os("WAVETANK_LONG").is_some() { 10 * SEEDS } else { crate::common::seeds(SEEDS) };
     let seeds = std::env::var("WAVETANK_SEEDS").ok().and_then(|n| n.parse().ok()).unwrap_or(usual);
     if let Some(seed) = std::env::var("WAVETANK_SEED").ok().and_then(|n| n.parse().ok()) {
-        return println!("{:#?}", one(seed));
+        return println!("{:#?}", run_seed(seed));
     }
-    let mut all = Counts::default();
-    for_seeds(seeds, one).iter().for_each(|counts| all.add(counts));
+    let mut all = EventCounts::default();
+    for_seeds(seeds, run_seed).iter().for_each(|counts| all.add(counts));
     println!("{all:#?}\nin {:.1} s", begun.elapsed().as_secs_f64());
 
     // Check that the runs exercised enough faults and features.
@@ -406,5 +415,7 @@ fn a_storm_over_all_of_raft_catches_a_broken_rule() {
         (Rule::SnapshotCarriesSessions, 30),
         (Rule::OneChangeAtATime, 20),
     ];
-    storms::assert_caught(&rules, |seed| chaos::plan_of_all(Seed(seed), 0, STORM_US));
+    rule_detection::assert_caught(&rules, |seed| {
+        chaos::plan_with_extensions(Seed(seed), 0, FAULT_DURATION_US)
+    });
 }

@@ -3,25 +3,28 @@
 
 use crate::common::{least, seeds};
 use std::collections::{BTreeSet, HashSet};
-use wavetank::check::Checker;
-use wavetank::explore::{Grain, Judge, Local, Model, Plan, answer, crashed, fresh, replay, way, weather};
-use wavetank::js::reach::{Reached, objections as against, reach};
-use wavetank::raft::{Guard, Index, Message, Observer, RoleName, Rules, ServerId, Term};
-use wavetank::sim::notation::{self, Pattern, Shorthand, objections};
-use wavetank::sim::{Action, Event, Stepped, Watch, World};
-use wavetank::timeline::{Run, Start};
+use wavetank::check::PropertyChecker;
+use wavetank::explore::{
+    FaultPlan, FaultRunObserver, Granularity, ModelServer, ModelState, check_reachability, construct_run,
+    crashed, inject_faults, new_manual_run, replay,
+};
+use wavetank::js::reach::{ReachabilityResult, objections as against, reach};
+use wavetank::raft::{Guard, GuardObserver, Index, Message, RoleName, Rules, ServerId, Term};
+use wavetank::sim::notation::{self, ServerShorthand, StatePattern, objections};
+use wavetank::sim::{Action, Event, StepReport, World, WorldObserver};
+use wavetank::timeline::{Run, StartState};
 
 const RULES: Rules = Rules::ALL_ON;
 
 /// A cluster with at most one held message, and any number of restarts.
 #[derive(Clone, PartialEq, Eq, Hash)]
-struct Cluster {
-    servers: Vec<Local>,
+struct EnumeratedCluster {
+    servers: Vec<ModelServer>,
     held: Option<Message>,
 }
 
-impl Cluster {
-    fn with(&self, at: usize, local: Local) -> Cluster {
+impl EnumeratedCluster {
+    fn with(&self, at: usize, local: ModelServer) -> EnumeratedCluster {
         let mut after = self.clone();
         after.servers[at] = local;
         after
@@ -35,7 +38,7 @@ impl Cluster {
     }
 
     /// Returns all successors of this state.
-    fn after(&self, term_max: u64, log_max: u64, holds: bool) -> Vec<Cluster> {
+    fn after(&self, term_max: u64, log_max: u64, holds: bool) -> Vec<EnumeratedCluster> {
         let mut all = Vec::new();
         for (at, local) in self.servers.iter().enumerate() {
             let node = &local.node;
@@ -56,26 +59,26 @@ impl Cluster {
                 }
                 all.push(both);
                 if self.held.is_none() && holds {
-                    all.push(Cluster { held: Some(request), ..self.clone() });
-                    all.extend(reply.map(|reply| Cluster { held: Some(reply), ..one }));
+                    all.push(EnumeratedCluster { held: Some(request), ..self.clone() });
+                    all.extend(reply.map(|reply| EnumeratedCluster { held: Some(reply), ..one }));
                 }
             }
         }
         if let Some(held) = &self.held {
-            let mut after = Cluster { held: None, ..self.clone() };
+            let mut after = EnumeratedCluster { held: None, ..self.clone() };
             let reply = after.arrives(held.clone());
             all.push(after.clone());
             if let Some(reply) = reply.filter(|_| held.is_request()) {
                 after.arrives(reply);
             }
             all.push(after);
-            all.push(Cluster { held: None, ..self.clone() });
+            all.push(EnumeratedCluster { held: None, ..self.clone() });
         }
         all
     }
 
-    fn shorthand(&self) -> Vec<Shorthand> {
-        let of = |local: &Local| Shorthand {
+    fn shorthand(&self) -> Vec<ServerShorthand> {
+        let of = |local: &ModelServer| ServerShorthand {
             server: local.node.id(),
             role: Some(local.node.role().name()),
             term: local.node.term(),
@@ -88,16 +91,16 @@ impl Cluster {
 }
 
 /// Formats a state so that the result does not depend on server ids.
-fn nameless(states: &[Shorthand]) -> String {
+fn nameless(states: &[ServerShorthand]) -> String {
     let text =
-        |state: &Shorthand| state.to_string().split_once(':').map(|(_, rest)| rest.to_owned()).unwrap();
+        |state: &ServerShorthand| state.to_string().split_once(':').map(|(_, rest)| rest.to_owned()).unwrap();
     let mut texts: Vec<String> = states.iter().map(text).collect();
     texts.sort();
     texts.join(" / ")
 }
 
 fn reached(servers: u8, term_max: u64, log_max: u64, holds: bool) -> BTreeSet<String> {
-    let start = Cluster { servers: Model::new(servers).servers, held: None };
+    let start = EnumeratedCluster { servers: ModelState::new(servers).servers, held: None };
     let mut seen = HashSet::from([start.clone()]);
     let mut states = BTreeSet::new();
     let mut next = vec![start];
@@ -143,12 +146,12 @@ fn alone(term_max: u64, log_max: u64) -> Vec<(RoleName, u64, Vec<Term>, u64)> {
 }
 
 /// Returns all states of three servers, up to a permutation of their ids.
-fn all_of_three(term_max: u64, log_max: u64) -> Vec<Vec<Shorthand>> {
+fn all_of_three(term_max: u64, log_max: u64) -> Vec<Vec<ServerShorthand>> {
     let alone = alone(term_max, log_max);
     let state = |server: ServerId, at: usize| {
         let (role, term, entries, commit) = alone[at].clone();
         let (term, commit) = (Term(term), Index(commit));
-        Shorthand { server, role: Some(role), term, covered: 0, entries, commit }
+        ServerShorthand { server, role: Some(role), term, covered: 0, entries, commit }
     };
     let count = alone.len();
     let triples = (0..count).flat_map(|a| (a..count).flat_map(move |b| (b..count).map(move |c| [a, b, c])));
@@ -193,14 +196,14 @@ fn nothing_is_said_against_a_state_that_the_search_reaches_and_much_against_the_
 }
 
 /// Checks that no state of a run gets an objection.
-struct Doubter {
-    checker: Checker,
+struct NoObjectionCheck {
+    checker: PropertyChecker,
     seed: u64,
     states: u64,
     before: String,
 }
 
-impl Observer for Doubter {
+impl GuardObserver for NoObjectionCheck {
     fn watches(&self) -> bool {
         false
     }
@@ -208,8 +211,8 @@ impl Observer for Doubter {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Doubter {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
+impl WorldObserver for NoObjectionCheck {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
         self.checker.happened(world, step, event);
         let states = notation::of_world(world);
         let text = notation::write(world);
@@ -222,8 +225,8 @@ impl Watch for Doubter {
     }
 }
 
-impl Judge for Doubter {
-    fn checker(&self) -> &Checker {
+impl FaultRunObserver for NoObjectionCheck {
+    fn checker(&self) -> &PropertyChecker {
         &self.checker
     }
 }
@@ -233,14 +236,19 @@ fn nothing_is_said_against_a_state_of_a_storm() {
     let mut states = 0;
     for seed in 0..seeds(90) {
         let (setup, actions) =
-            Plan::Figure2.draw(seed, (seed % 9) as u8 + 1, 10_000_000, Rules::ALL_ON, |options| {
+            FaultPlan::Figure2.sample(seed, (seed % 9) as u8 + 1, 10_000_000, Rules::ALL_ON, |options| {
                 options.pre_vote = seed % 2 == 0;
                 options.check_quorum = seed % 3 == 0;
                 options.noop = seed % 5 == 0;
             });
         let mut world = World::new(&setup);
-        let mut doubter = Doubter { checker: Checker::new(&world), seed, states: 0, before: String::new() };
-        weather(&mut world, actions, 10_000_000, &mut doubter);
+        let mut doubter = NoObjectionCheck {
+            checker: PropertyChecker::new(&world),
+            seed,
+            states: 0,
+            before: String::new(),
+        };
+        inject_faults(&mut world, actions, 10_000_000, &mut doubter);
         states += doubter.states;
     }
     println!("{states} states");
@@ -267,9 +275,10 @@ fn what_is_said_against_a_state() {
 }
 
 /// Constructs a run to a state, replays it in the simulator, and returns the final state.
-fn arrive(states: &[Shorthand]) -> Option<String> {
-    let way = way(states)?;
-    let run = replay(fresh(states.len() as u8, RULES).unwrap(), Grain::Gesture, &way, |_| ()).unwrap();
+fn arrive(states: &[ServerShorthand]) -> Option<String> {
+    let way = construct_run(states)?;
+    let run = replay(new_manual_run(states.len() as u8, RULES).unwrap(), Granularity::Gesture, &way, |_| ())
+        .unwrap();
     let mut run = run;
     for server in crashed(states) {
         run.act(Action::Crash { server }).unwrap();
@@ -278,8 +287,8 @@ fn arrive(states: &[Shorthand]) -> Option<String> {
 }
 
 /// Formats a state as the simulator would, in which a crashed server has lost its commitIndex.
-fn written(states: &[Shorthand]) -> String {
-    let forget = |mut state: Shorthand| {
+fn written(states: &[ServerShorthand]) -> String {
+    let forget = |mut state: ServerShorthand| {
         if state.role.is_none() {
             state.commit = Index(0);
         }
@@ -297,7 +306,7 @@ fn ways_that_are_put_together_lead_to_their_states() {
         assert_eq!(arrive(&states).as_deref(), Some(&*written(&states)), "{line}");
     }
     // No run is constructed for an impossible state.
-    assert_eq!(way(&notation::parse("S1:L2 / S2:L2 / S3:F2").unwrap()), None);
+    assert_eq!(construct_run(&notation::parse("S1:L2 / S2:L2 / S3:F2").unwrap()), None);
 }
 
 #[test]
@@ -328,7 +337,7 @@ const SEARCHED: &str = "S1:F0 / S2:F2 1 / S3:F2 1 c1";
 
 /// Returns the JavaScript API's answer on whether a state is reachable.
 #[track_caller]
-fn told(state: &str, limits: &str) -> Reached {
+fn told(state: &str, limits: &str) -> ReachabilityResult {
     reach(state, limits).unwrap_or_else(|why| panic!("{state} {limits}: {why}"))
 }
 
@@ -339,7 +348,7 @@ fn a_program_is_given_the_run_to_a_state() {
         ("S1:L2 12 c1 / S2:F2 12 / S3:x0", "constructed directly"),
         (SEARCHED, "a shortest run"),
     ] {
-        let Reached { recording, steps, objections, sentence } = told(state, "{}");
+        let ReachabilityResult { recording, steps, objections, sentence } = told(state, "{}");
         assert!(sentence.contains(kind), "{state}: {sentence}");
         assert!(objections.is_empty() && steps.len() > 3, "{state}: {steps:?}");
         let run = Run::replay(&recording.expect("there is a run")).unwrap();
@@ -351,14 +360,14 @@ fn a_program_is_given_the_run_to_a_state() {
 #[test]
 fn a_program_is_told_what_speaks_against_a_state() {
     let state = "S1:F3 1122 / S2:F3 113 / S3:F3 11223";
-    let Reached { recording, steps, objections, sentence } = told(state, "{}");
+    let ReachabilityResult { recording, steps, objections, sentence } = told(state, "{}");
     assert_eq!((recording, steps), (None, vec![]));
     assert!(sentence.starts_with("With all rules on, Raft cannot reach this state"), "{sentence}");
     let expected = "The entries of term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).";
     assert_eq!(objections, [expected]);
-    assert_eq!(against(&Start::State(state.into())), [expected]);
-    assert!(against(&Start::State(RESTARTED.into())).is_empty());
-    assert!(against(&Start::Empty).is_empty());
+    assert_eq!(against(&StartState::State(state.into())), [expected]);
+    assert!(against(&StartState::State(RESTARTED.into())).is_empty());
+    assert!(against(&StartState::Empty).is_empty());
 }
 
 #[test]
@@ -367,7 +376,7 @@ fn a_program_is_told_how_far_a_run_was_looked_for() {
         (r#"{"states":1}"#, "(1 state explored). A longer run may"),
         (r#"{"restarts":0,"messages":0}"#, "no run within the search's bounds reaches it"),
     ] {
-        let Reached { recording, objections, sentence, .. } = told(SEARCHED, limits);
+        let ReachabilityResult { recording, objections, sentence, .. } = told(SEARCHED, limits);
         assert_eq!((recording, objections), (None, vec![]), "{limits}");
         assert!(sentence.contains(expected), "{limits}: {sentence}");
     }
@@ -408,12 +417,14 @@ fn the_largest_state_is_judged() {
 
 /// Returns whether a run to this state is found. Asserts that the run replays to a matching state.
 fn reaches(text: &str) -> bool {
-    let pattern = Pattern::parse(text).unwrap();
-    let found = answer(&pattern);
+    let pattern = StatePattern::parse(text).unwrap();
+    let found = check_reachability(&pattern);
     assert_eq!(found.objections, [], "{text}");
     let Some(steps) = found.steps else { return false };
-    let start = fresh(found.state.len() as u8, RULES).unwrap();
-    let run = wavetank::explore::arrive(start, &found.state, Grain::Gesture, &steps, |_, _| ()).unwrap();
+    let start = new_manual_run(found.state.len() as u8, RULES).unwrap();
+    let run =
+        wavetank::explore::replay_to_state(start, &found.state, Granularity::Gesture, &steps, |_, _| ())
+            .unwrap();
     assert_eq!(run.shorthand(), written(&found.state), "{text}");
     assert!(pattern.of_size(found.state.len() as u8).unwrap().fits(&found.state), "{text}");
     true
@@ -438,7 +449,7 @@ fn logs_from_lectures_are_reached_with_terms_that_work() {
         "{part}"
     );
     for text in ["S1 12 / S2 22", "S1:L 1 / S2:L 1 / S3 13 / S4 23", "S1:F3 3 / S2:F4 334 / S3:F5 335"] {
-        assert!(!answer(&Pattern::parse(text).unwrap()).objections.is_empty(), "{text}");
+        assert!(!check_reachability(&StatePattern::parse(text).unwrap()).objections.is_empty(), "{text}");
     }
 }
 
@@ -447,12 +458,17 @@ fn states_of_real_runs_without_terms_and_commits_are_never_unreachable_and_nearl
     let (wanted, mut texts) = (seeds(1000) as usize, BTreeSet::new());
     for seed in 0.. {
         let (servers, length_us) = ([3, 5, 4, 5, 3, 7][seed as usize % 6], 1_000_000 + seed % 9 * 1_000_000);
-        let (setup, actions) =
-            Plan::Figure2.draw(seed, servers, length_us, RULES, |options| options.noop = seed % 3 == 0);
+        let (setup, actions) = FaultPlan::Figure2
+            .sample(seed, servers, length_us, RULES, |options| options.noop = seed % 3 == 0);
         let mut world = World::new(&setup);
-        let mut doubter = Doubter { checker: Checker::new(&world), seed, states: 0, before: String::new() };
-        weather(&mut world, actions, length_us, &mut doubter);
-        let typed = |state: &Shorthand| {
+        let mut doubter = NoObjectionCheck {
+            checker: PropertyChecker::new(&world),
+            seed,
+            states: 0,
+            before: String::new(),
+        };
+        inject_faults(&mut world, actions, length_us, &mut doubter);
+        let typed = |state: &ServerShorthand| {
             let role = state.to_string().chars().nth(3).unwrap();
             format!("{}:{role} {}", state.server, notation::write_terms(&state.entries))
         };

@@ -4,20 +4,20 @@ use crate::common::{is_full, set};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeSet, HashSet};
-use wavetank::check::goal::{Goal, Lookout, can_win};
-use wavetank::check::outlook::{EntryFate, Outlook};
+use wavetank::check::entry_fate::{ElectableLogs, EntryFate};
+use wavetank::check::goal::{Goal, GoalMonitor, can_win};
 use wavetank::explore::sheet::AnswerSheet;
 use wavetank::kv::Op;
 use wavetank::raft::{Index, RoleName, ServerId, ServerSet, Term, Timer};
-use wavetank::sim::notation::{self, Pattern, Shorthand};
+use wavetank::sim::notation::{self, ServerShorthand, StatePattern};
 use wavetank::sim::{Action, Setup};
-use wavetank::timeline::{Run, Start};
+use wavetank::timeline::{Run, StartState};
 
 const FIGURE_7: &str = "leader 1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n\
                         (d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3";
 
 fn sheet(state: &str) -> AnswerSheet {
-    AnswerSheet::of(&Pattern::parse(state).unwrap())
+    AnswerSheet::of(&StatePattern::parse(state).unwrap())
 }
 
 fn winners(sheet: &AnswerSheet) -> ServerSet {
@@ -94,7 +94,7 @@ fn a_follower_deposes_the_leader_only_if_its_typed_term_is_later() {
 
 #[test]
 fn goals_ask_what_the_sheet_answers_and_their_words_remain_names_for_variables() {
-    let start = Start::State("S1:L4 124 / S2:F4 124 / S3:F4 124 / S4:F4 1244 / S5:x3 13".into());
+    let start = StartState::State("S1:L4 124 / S2:F4 124 / S3:F4 124 / S4:F4 1244 / S5:x3 13".into());
     let run = Run::from_start(&Setup::new(5, 1), start).unwrap();
     for (goal, holds) in [
         ("safe(S1, 3) and open(S4, 4) and doomed(S5, 2)", true),
@@ -103,7 +103,7 @@ fn goals_ask_what_the_sheet_answers_and_their_words_remain_names_for_variables()
         ("any safe, open: last(safe) > last(open)", true),
     ] {
         assert_eq!(
-            Lookout::new(goal.parse::<Goal>().unwrap()).look(&(run.world(), run.checker())),
+            GoalMonitor::new(goal.parse::<Goal>().unwrap()).observe(&(run.world(), run.checker())),
             holds,
             "{goal}"
         );
@@ -111,11 +111,11 @@ fn goals_ask_what_the_sheet_answers_and_their_words_remain_names_for_variables()
 }
 
 /// A server as the enumeration knows it: its log, its term, and whether it leads.
-type Server = (Vec<u8>, u8, bool);
+type EnumeratedServer = (Vec<u8>, u8, bool);
 
 /// The logs of all leaders that can commit, by every election, write and AppendEntries of Figure 2 without messages in flight. New
 /// leaders write at most `writes` entries in all.
-fn committing_leaders(start: Vec<Server>, writes: u8) -> BTreeSet<Vec<u8>> {
+fn committing_leaders(start: Vec<EnumeratedServer>, writes: u8) -> BTreeSet<Vec<u8>> {
     let count = start.len();
     let top = start.iter().map(|server| server.1).max().unwrap();
     let last = |log: &[u8]| (log.last().copied().unwrap_or(0), log.len());
@@ -133,7 +133,7 @@ fn committing_leaders(start: Vec<Server>, writes: u8) -> BTreeSet<Vec<u8>> {
                     servers.iter().enumerate().map(|(id, it)| (it.0.clone(), top + 1 + written, id == at));
                 waiting.push((elected.collect(), written));
             }
-            let mut change = |at: usize, server: Server, written| {
+            let mut change = |at: usize, server: EnumeratedServer, written| {
                 waiting.push(([&servers[..at], &[server], &servers[at + 1..]].concat(), written));
             };
             if *leads && last(log).0 < *term && (*term <= top || written < writes) {
@@ -149,8 +149,8 @@ fn committing_leaders(start: Vec<Server>, writes: u8) -> BTreeSet<Vec<u8>> {
 }
 
 /// Compares the fate of every entry, and returns them all.
-fn compare_fates(states: &[Shorthand], fate: impl Fn(Index, Term) -> EntryFate) -> Vec<EntryFate> {
-    let server = |it: &Shorthand| {
+fn compare_fates(states: &[ServerShorthand], fate: impl Fn(Index, Term) -> EntryFate) -> Vec<EntryFate> {
+    let server = |it: &ServerShorthand| {
         (
             it.entries.iter().map(|term| term.0 as u8).collect(),
             it.term.0 as u8,
@@ -213,7 +213,7 @@ fn the_sheet_agrees_with_an_enumeration_on_1000_states_of_real_runs() {
             continue;
         }
         // Without the search for a run, which would take minutes.
-        let sheet = AnswerSheet::within(&Pattern::parse(&text).unwrap(), 0);
+        let sheet = AnswerSheet::within(&StatePattern::parse(&text).unwrap(), 0);
         assert_ne!(sheet.can_occur, Some(false), "{text}");
         unknown += usize::from(sheet.can_occur.is_none());
         for one in &sheet.elections {
@@ -256,7 +256,7 @@ fn fates_agree_with_the_enumeration_on_logs_that_diverge_far_more_than_in_runs()
         let state = |server: ServerId| {
             let leads = seed % 3 == 0 && server.slot() == 0;
             let role = Some(if leads { RoleName::Leader } else { RoleName::Follower });
-            Shorthand {
+            ServerShorthand {
                 server,
                 role,
                 term: Term(6 + u64::from(server.slot() == 2)),
@@ -265,8 +265,8 @@ fn fates_agree_with_the_enumeration_on_logs_that_diverge_far_more_than_in_runs()
                 commit: Index(0),
             }
         };
-        let states: Vec<Shorthand> = ServerId::first(3 + seed as u8 % 2 * 2).map(state).collect();
-        let outlook = Outlook::of(&states);
+        let states: Vec<ServerShorthand> = ServerId::first(3 + seed as u8 % 2 * 2).map(state).collect();
+        let outlook = ElectableLogs::of(&states);
         compare_fates(&states, |index, term| outlook.fate(index, term));
     }
 }

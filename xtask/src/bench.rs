@@ -1,30 +1,30 @@
 //! `cargo xtask bench`: runs the benchmarks. Each part runs even if an earlier one failed.
 
-use crate::options::Options;
-use crate::run::{Outcome, Part, cargo, command, run};
+use crate::options::TaskArguments;
 use crate::setup;
-use crate::{browser, builds, project, trunk};
+use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, run};
+use crate::{browser, compare_builds, project, trunk};
 use std::path::{Path, PathBuf};
 
 /// Benchmarks the native simulator, the page in a browser, and other implementations. With `--against` or
 /// `--lighthouse`, it measures the already built page in dist/ instead.
-pub fn bench(options: &Options) -> Outcome {
+pub fn bench(options: &TaskArguments) -> TaskResult {
     let against = options.value("--against");
     if options.has("--lighthouse") {
         return lighthouse(options.value("--lighthouse").unwrap_or("dist"), against);
     }
     if let Some(checkout) = options.value("--builds") {
-        return builds::beside(checkout, rounds(options.value("--rounds").unwrap_or("9"))?);
+        return compare_builds::compare(checkout, rounds(options.value("--rounds").unwrap_or("9"))?);
     }
     match against {
-        Some(other) => beside(other, rounds(options.value("--rounds").unwrap_or("7"))?),
+        Some(other) => compare_pages(other, rounds(options.value("--rounds").unwrap_or("7"))?),
         None if options.has("--rounds") => Err("`--rounds` goes with `--against` or `--builds`.".into()),
         None => all(),
     }
 }
 
-fn all() -> Outcome {
-    let parts: [Part; 3] = [("native", native), ("in the browser", page), ("peers", peers)];
+fn all() -> TaskResult {
+    let parts: [NamedSubtask; 3] = [("native", native), ("in the browser", page), ("peers", peers)];
     let mut failed = Vec::new();
     for (name, part) in parts {
         println!("\n== {name}");
@@ -36,18 +36,18 @@ fn all() -> Outcome {
     if failed.is_empty() { Ok(()) } else { Err(format!("not measured: {}.", failed.join(", "))) }
 }
 
-fn native() -> Outcome {
+fn native() -> TaskResult {
     run(cargo().args(["run", "--quiet", "--release", "--features", "bench", "--bin", "bench"]))
 }
 
-fn page() -> Outcome {
+fn page() -> TaskResult {
     setup::node_modules("tests/page")?;
     let chrome = browser::chrome()?;
     trunk::build_release(None)?;
     run(command("node").args(["tests/page/bench.mjs", "dist"]).env("CHROME", chrome))
 }
 
-fn peers() -> Outcome {
+fn peers() -> TaskResult {
     let manifest = "peers/Cargo.toml";
     if !project::root().join(manifest).exists() {
         println!("xtask: there is no {manifest}, so there are no peers to measure.");
@@ -57,7 +57,7 @@ fn peers() -> Outcome {
 }
 
 /// Benchmarks the page in dist/ and another build of it alternately.
-fn beside(other: &str, rounds: u32) -> Outcome {
+fn compare_pages(other: &str, rounds: u32) -> TaskResult {
     let pages = [page_in("dist")?, page_in(other)?];
     setup::node_modules("tests/page")?;
     let mut measure = command("node");
@@ -65,14 +65,14 @@ fn beside(other: &str, rounds: u32) -> Outcome {
     run(measure.env("CHROME", browser::chrome()?))
 }
 
-fn rounds(text: &str) -> Outcome<u32> {
+fn rounds(text: &str) -> TaskResult<u32> {
     let rounds = text.parse().ok().filter(|rounds| *rounds > 0);
     rounds.ok_or_else(|| format!("`{text}` is no number of rounds: give 7 or more, an odd one."))
 }
 
 /// Runs Lighthouse on one build of the page, or on two alternately.
-fn lighthouse(folder: &str, against: Option<&str>) -> Outcome {
-    let pages = [folder].into_iter().chain(against).map(page_in).collect::<Outcome<Vec<_>>>()?;
+fn lighthouse(folder: &str, against: Option<&str>) -> TaskResult {
+    let pages = [folder].into_iter().chain(against).map(page_in).collect::<TaskResult<Vec<_>>>()?;
     setup::node_modules("tests/page")?;
     let mut measure = command("node");
     measure.arg("tests/page/lighthouse.mjs").arg(setup::lighthouse()?).args(pages);
@@ -80,7 +80,7 @@ fn lighthouse(folder: &str, against: Option<&str>) -> Outcome {
 }
 
 /// Returns the full path of a folder, or an error if it holds no built page.
-fn page_in(folder: &str) -> Outcome<PathBuf> {
+fn page_in(folder: &str) -> TaskResult<PathBuf> {
     let page = project::root().join(folder);
     if page.join("index.html").is_file() {
         return Ok(page);

@@ -1,6 +1,6 @@
 //! Finds or installs Chrome or Chromium with a matching chromedriver, and in CI other browsers too.
 
-use crate::run::{Outcome, command, output, run, step};
+use crate::subprocess::{TaskResult, command, output, run, step};
 use std::env;
 use std::io::{BufRead, IsTerminal, empty, stdin};
 use std::path::{Path, PathBuf};
@@ -25,14 +25,14 @@ pub const YES: &str = "--yes";
 
 /// A browser and its driver, of the same major version.
 #[derive(Clone, Debug)]
-pub struct Browser {
+pub struct ChromeInstallation {
     pub chrome: PathBuf,
     pub driver: PathBuf,
 }
 
 /// Finds a browser with its driver; as root on Debian or Ubuntu it may install them.
-pub fn set_up() -> Outcome<Browser> {
-    if let Some(browser) = pair(&chromes(), &drivers()) {
+pub fn set_up() -> TaskResult<ChromeInstallation> {
+    if let Some(browser) = find_matching_pair(&chromes(), &drivers()) {
         return Ok(browser);
     }
     if may_install() {
@@ -41,11 +41,11 @@ pub fn set_up() -> Outcome<Browser> {
         let what = "installing Chromium and its driver from the distribution";
         step(what, "2 minutes", || install(&packages))?;
     }
-    pair(&chromes(), &drivers()).ok_or_else(|| missing(&chromes(), &drivers(), env::consts::OS))
+    find_matching_pair(&chromes(), &drivers()).ok_or_else(|| missing(&chromes(), &drivers(), env::consts::OS))
 }
 
 /// Finds or installs a browser, for tasks that need no chromedriver.
-pub fn chrome() -> Outcome<PathBuf> {
+pub fn chrome() -> TaskResult<PathBuf> {
     match chromes().into_iter().next() {
         Some((path, _)) => Ok(path),
         None => set_up().map(|browser| browser.chrome),
@@ -56,14 +56,14 @@ pub fn chrome() -> Outcome<PathBuf> {
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The browser for the many tests of the published page: the headless shell if there is one, unless CHROME names another.
-pub fn for_page_tests() -> Outcome<PathBuf> {
+pub fn for_page_tests() -> TaskResult<PathBuf> {
     crate::setup::on_path(Path::new(HEADLESS_SHELL))
         .filter(|_| env::var_os("CHROME").is_none())
         .map_or_else(chrome, Ok)
 }
 
 /// Programs that the page tests use if they are there, each with its package on Debian.
-const OTHERS: [(&str, &str); 4] = [
+const OPTIONAL_BROWSERS: [(&str, &str); 4] = [
     (HEADLESS_SHELL, HEADLESS_SHELL),
     ("firefox", "firefox-esr"),
     ("WebKitWebDriver", "webkit2gtk-driver"),
@@ -72,9 +72,9 @@ const OTHERS: [(&str, &str); 4] = [
 
 /// In CI (`CI=true`), tries to install the optional browsers. A failure is tolerated, since the page tests
 /// skip a missing browser.
-pub fn others() {
+pub fn install_optional_browsers() {
     let there = |program: &str| crate::setup::on_path(Path::new(program)).is_some();
-    let missing = absent(there);
+    let missing = missing_packages(there);
     if missing.is_empty() || !is_ci() || !may_install() {
         return;
     }
@@ -85,24 +85,27 @@ pub fn others() {
 }
 
 /// Returns the Debian packages of the optional browsers that are not installed.
-fn absent(there: impl Fn(&str) -> bool) -> Vec<&'static str> {
-    OTHERS.iter().filter(|(program, _)| !there(program)).map(|(_, package)| *package).collect()
+fn missing_packages(there: impl Fn(&str) -> bool) -> Vec<&'static str> {
+    OPTIONAL_BROWSERS.iter().filter(|(program, _)| !there(program)).map(|(_, package)| *package).collect()
 }
 
 /// A program's path and major version.
-type Versioned = (PathBuf, u32);
+type VersionedProgram = (PathBuf, u32);
 
 /// Returns the first browser and driver that have the same major version.
-fn pair(chromes: &[Versioned], drivers: &[Versioned]) -> Option<Browser> {
+fn find_matching_pair(
+    chromes: &[VersionedProgram],
+    drivers: &[VersionedProgram],
+) -> Option<ChromeInstallation> {
     chromes.iter().find_map(|(chrome, version)| {
         let (driver, _) = drivers.iter().find(|(_, other)| other == version)?;
-        Some(Browser { chrome: chrome.clone(), driver: driver.clone() })
+        Some(ChromeInstallation { chrome: chrome.clone(), driver: driver.clone() })
     })
 }
 
 /// Returns advice for when no browser has a matching driver. `system` is the operating system, as Rust names
 /// it.
-fn missing(chromes: &[Versioned], drivers: &[Versioned], system: &str) -> String {
+fn missing(chromes: &[VersionedProgram], drivers: &[VersionedProgram], system: &str) -> String {
     let Some((_, chrome)) = chromes.first() else {
         let install = match system {
             "macos" => "brew install --cask google-chrome",
@@ -121,7 +124,7 @@ fn missing(chromes: &[Versioned], drivers: &[Versioned], system: &str) -> String
 }
 
 /// Lists the installed browsers, beginning with the one that `CHROME` names.
-fn chromes() -> Vec<Versioned> {
+fn chromes() -> Vec<VersionedProgram> {
     let asked = env::var_os("CHROME").map(PathBuf::from);
     let at_home = env::home_dir().into_iter().flat_map(|home| MAC_CHROMES.map(|path| home.join(&path[1..])));
     let windows = WINDOWS_FOLDERS.into_iter().filter_map(env::var_os);
@@ -130,12 +133,12 @@ fn chromes() -> Vec<Versioned> {
     asked
         .into_iter()
         .chain(usual)
-        .filter_map(|chrome| by_its_folder(&chrome).or_else(|| versioned(chrome)))
+        .filter_map(|chrome| version_from_folder(&chrome).or_else(|| versioned(chrome)))
         .collect()
 }
 
 /// On Windows, `--version` opens a window and prints nothing. A folder or a manifest beside the program is named after its version.
-fn by_its_folder(chrome: &Path) -> Option<Versioned> {
+fn version_from_folder(chrome: &Path) -> Option<VersionedProgram> {
     let folder =
         chrome.parent().filter(|_| chrome.is_file() && chrome.extension().is_some_and(|it| it == "exe"))?;
     let names =
@@ -144,7 +147,7 @@ fn by_its_folder(chrome: &Path) -> Option<Versioned> {
 }
 
 /// Lists the installed chromedrivers. GitHub's runners keep theirs in a separate folder.
-fn drivers() -> Vec<Versioned> {
+fn drivers() -> Vec<VersionedProgram> {
     let asked = env::var_os("CHROMEDRIVER").map(PathBuf::from);
     let runner = env::var_os("CHROMEWEBDRIVER").map(|folder| Path::new(&folder).join("chromedriver"));
     let usual = PathBuf::from("chromedriver");
@@ -153,7 +156,7 @@ fn drivers() -> Vec<Versioned> {
 
 /// Returns a program's full path and major version. `None` if it does not run: Ubuntu's `chromium` may be
 /// only a stub.
-fn versioned(program: PathBuf) -> Option<Versioned> {
+fn versioned(program: PathBuf) -> Option<VersionedProgram> {
     let path = crate::setup::on_path(&program)?;
     let text = output(command(&path).arg("--version"))?;
     Some((path, major(&text)?))
@@ -175,7 +178,7 @@ fn is_ci() -> bool {
 }
 
 /// Asks before system packages are installed. Only a yes allows it.
-fn ask(packages: &[&str], mut answers: impl BufRead) -> Outcome {
+fn ask(packages: &[&str], mut answers: impl BufRead) -> TaskResult {
     let command = format!("apt-get install {}", packages.join(" "));
     println!("xtask: may I run `{command}`? [y/N]");
     let mut answer = String::new();
@@ -187,7 +190,7 @@ fn ask(packages: &[&str], mut answers: impl BufRead) -> Outcome {
 }
 
 /// Installs packages of the distribution. Outside CI, and without `--yes`, it asks first.
-pub fn install(packages: &[&str]) -> Outcome {
+pub fn install(packages: &[&str]) -> TaskResult {
     if !is_ci() && !env::args().any(|word| word == YES) {
         // Without a terminal, treat the answer as no: reading standard input might block forever.
         if stdin().is_terminal() { ask(packages, stdin().lock())? } else { ask(packages, empty())? }
@@ -203,7 +206,7 @@ pub fn install(packages: &[&str]) -> Outcome {
 mod tests {
     use super::*;
 
-    fn program(name: &str, version: u32) -> Versioned {
+    fn program(name: &str, version: u32) -> VersionedProgram {
         (PathBuf::from(name), version)
     }
 
@@ -224,9 +227,9 @@ mod tests {
     fn only_a_driver_of_the_same_version_fits() {
         let chromes = [program("chromium", 155), program("google-chrome", 156)];
         let drivers = [program("chromedriver", 156)];
-        let browser = pair(&chromes, &drivers).unwrap();
+        let browser = find_matching_pair(&chromes, &drivers).unwrap();
         assert_eq!(browser.chrome, Path::new("google-chrome"));
-        assert!(pair(&chromes[..1], &drivers).is_none());
+        assert!(find_matching_pair(&chromes[..1], &drivers).is_none());
         let advice = missing(&chromes[..1], &drivers, "linux");
         assert!(
             advice.contains("version 155 and chromedriver of 156") && advice.contains("chromedriver@155`")
@@ -244,9 +247,9 @@ mod tests {
             std::fs::create_dir_all(folder.join(name)).unwrap();
         }
         let chrome = folder.join("chrome.exe");
-        assert_eq!(by_its_folder(&chrome), None);
+        assert_eq!(version_from_folder(&chrome), None);
         std::fs::write(&chrome, "").unwrap();
-        assert_eq!(by_its_folder(&chrome), Some((chrome, 140)));
+        assert_eq!(version_from_folder(&chrome), Some((chrome, 140)));
         std::fs::remove_dir_all(folder).unwrap();
     }
 
@@ -262,7 +265,10 @@ mod tests {
 
     #[test]
     fn only_what_is_not_there_is_installed() {
-        assert_eq!(absent(|program| program == "WebKitWebDriver"), [HEADLESS_SHELL, "firefox-esr", "xvfb"]);
-        assert!(absent(|_| true).is_empty());
+        assert_eq!(
+            missing_packages(|program| program == "WebKitWebDriver"),
+            [HEADLESS_SHELL, "firefox-esr", "xvfb"]
+        );
+        assert!(missing_packages(|_| true).is_empty());
     }
 }

@@ -1,14 +1,14 @@
 //! Reads the messages in `static/words`.
 
 use crate::project;
-use crate::run::Outcome;
+use crate::subprocess::TaskResult;
 
 /// The language that all others are translations of.
 pub const ENGLISH: &str = "en";
 const FOLDER: &str = "static/words";
 
 /// Returns the codes of all languages that have a catalogue.
-pub fn languages() -> Outcome<Vec<String>> {
+pub fn languages() -> TaskResult<Vec<String>> {
     let folders = std::fs::read_dir(project::root().join(FOLDER))
         .map_err(|error| format!("{FOLDER} cannot be read: {error}."))?;
     let mut codes: Vec<String> =
@@ -18,7 +18,7 @@ pub fn languages() -> Outcome<Vec<String>> {
 }
 
 /// Returns the source text of each message of a language, without comments.
-pub fn language(code: &str) -> Outcome<Vec<String>> {
+pub fn language(code: &str) -> TaskResult<Vec<String>> {
     let folder = project::root().join(FOLDER).join(code);
     if !folder.is_dir() {
         return Err(format!(
@@ -26,7 +26,7 @@ pub fn language(code: &str) -> Outcome<Vec<String>> {
         ));
     }
     let files = project::files_in(&folder, ".ftl").into_iter().map(project::read);
-    Ok(messages(&files.collect::<Outcome<Vec<String>>>()?.join("\n")))
+    Ok(messages(&files.collect::<TaskResult<Vec<String>>>()?.join("\n")))
 }
 
 /// Splits a Fluent file into its messages and terms, each of which begins in the first column.

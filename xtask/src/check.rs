@@ -1,27 +1,30 @@
 //! `cargo xtask check`: formatting, lints and the project's own static checks.
 
-use crate::options::Options;
-use crate::run::{Outcome, Part, cargo, command, lasted, npm, output, run};
-use crate::{cycles, hygiene, layers, links, project, python_kit, setup, versions, views, words};
+use crate::options::TaskArguments;
+use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, format_duration, npm, output, run};
+use crate::{
+    doc_links, import_cycles, layers, machine_paths, project, python_kit, setup, translations, versions,
+    view_separation,
+};
 use std::path::Path;
 use std::time::Instant;
 
 /// Runs every check, or the one called `--only`, then says which failed.
-pub fn check(options: &Options) -> Outcome {
+pub fn check(options: &TaskArguments) -> TaskResult {
     let only = options.value("--only");
     if only.is_none() {
         setup::components()?;
         setup::wasm_target()?;
     }
-    let checks: [Part; 18] = [
+    let checks: [NamedSubtask; 18] = [
         ("versions agree", versions_agree),
         ("lock files", locks),
         ("layers", layers::check),
-        ("cycles", cycles::check),
-        ("views", views::check),
-        ("links", links::check),
-        ("words", words::check),
-        ("no machine paths, no registry addresses", hygiene::check),
+        ("cycles", import_cycles::check),
+        ("views", view_separation::check),
+        ("links", doc_links::check),
+        ("words", translations::check),
+        ("no machine paths, no registry addresses", machine_paths::check),
         ("fmt", fmt),
         ("javascript lint", || javascript("lint")),
         ("javascript types", || javascript("types")),
@@ -47,7 +50,7 @@ pub fn check(options: &Options) -> Outcome {
         println!("xtask: checking {name} …");
         let start = Instant::now();
         match check() {
-            Ok(()) => println!("xtask: {name}: fine ({}).", lasted(start.elapsed())),
+            Ok(()) => println!("xtask: {name}: fine ({}).", format_duration(start.elapsed())),
             Err(sentence) => {
                 eprintln!("xtask: {name}: {sentence}");
                 failed.push(name);
@@ -59,7 +62,7 @@ pub fn check(options: &Options) -> Outcome {
 
 /// Checks that the project's files pin the same wasm-bindgen. Another version on the PATH is only mentioned,
 /// since we install our own.
-fn versions_agree() -> Outcome {
+fn versions_agree() -> TaskResult {
     let wanted = versions::read()?.wasm_bindgen;
     match setup::tool_version("wasm-bindgen".as_ref()) {
         Some(found) if found != wanted => println!(
@@ -73,7 +76,7 @@ fn versions_agree() -> Outcome {
 
 /// Checks that every Cargo.lock is up to date. Otherwise cargo would choose new versions, or fail under
 /// `--locked`.
-fn locks() -> Outcome {
+fn locks() -> TaskResult {
     let listed = output(command("git").args(["ls-files", "--", "Cargo.lock", "*/Cargo.lock"]));
     let listed =
         listed.filter(|list| !list.is_empty()).ok_or("`git ls-files` has not listed the lock files.")?;
@@ -94,13 +97,13 @@ fn locks() -> Outcome {
 }
 
 /// Checks the formatting of all Cargo workspaces.
-fn fmt() -> Outcome {
+fn fmt() -> TaskResult {
     run(cargo().args(["fmt", "--all", "--check"]))?;
     run(cargo().args(["fmt", "--manifest-path", "peers/Cargo.toml", "--check"]))?;
     run(cargo().args(["fmt", "--manifest-path", "peers/guests/Cargo.toml", "--check"]))
 }
 
-fn python_lint() -> Outcome {
+fn python_lint() -> TaskResult {
     let ruff = setup::from_pypi("ruff", "0.17.8")?;
     let options = ["--quiet", "--no-cache", "--config", "tools/lint/ruff.toml"];
     let folders = ["crates/guest/kits", "static/write", "tests/guest"];
@@ -108,13 +111,13 @@ fn python_lint() -> Outcome {
     run(command(&ruff).args(["format", "--check"]).args(options).args(folders))
 }
 
-fn python_types() -> Outcome {
+fn python_types() -> TaskResult {
     let sources = ["crates/guest/kits", "static/write/host.py"];
     let mut mypy = command(setup::from_pypi("mypy", "2.5.0")?);
     run(mypy.args(["--strict", "--cache-dir"]).arg(project::target().join("mypy")).args(sources))
 }
 
-fn go_lint() -> Outcome {
+fn go_lint() -> TaskResult {
     let modules = [setup::GO_KIT, "tests/lab/src"];
     match output(command(setup::go()?.join("gofmt")).arg("-l").args(modules)).as_deref() {
         Some("") => modules.into_iter().try_for_each(|module| run(&mut setup::go_command("vet", module)?)),
@@ -123,21 +126,21 @@ fn go_lint() -> Outcome {
 }
 
 /// Runs a script of tools/lint.
-fn javascript(script: &str) -> Outcome {
+fn javascript(script: &str) -> TaskResult {
     setup::node_modules("tools/lint")?;
     // The type check needs the declarations in the code editor's npm package.
     setup::node_modules(".")?;
     run(npm().args(["--prefix", "tools/lint", "run", "--silent", script]))
 }
 
-fn clippy_native() -> Outcome {
+fn clippy_native() -> TaskResult {
     let mut clippy = cargo();
     clippy.args(["clippy", "--quiet", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
 /// Runs clippy on the code that is built for WebAssembly: the page, the npm package and the browser tests.
-fn clippy_wasm() -> Outcome {
+fn clippy_wasm() -> TaskResult {
     let mut clippy = cargo();
     clippy.args(["clippy", "--quiet", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(clippy
@@ -145,7 +148,7 @@ fn clippy_wasm() -> Outcome {
 }
 
 /// Runs rustdoc with the features of the page and the npm package, so that it covers every module.
-fn docs() -> Outcome {
+fn docs() -> TaskResult {
     let mut doc = cargo();
     doc.args(["doc", "--quiet", "--no-deps", "--lib", "--features", "page,npm"]).args(setup::FOR_WASM);
     run(doc.args(["--package", "wavetank*"]).env("RUSTDOCFLAGS", "-D warnings"))

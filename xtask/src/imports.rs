@@ -1,14 +1,14 @@
 //! Reads what a source file imports from its own crate: every path that starts at `crate`, `self` or `super`, through groups
 //! and inline modules, in code, tests and macros alike.
 
-use crate::tokens::{Kind, Token};
+use crate::tokens::{RustToken, RustTokenKind};
 use std::path::Path;
 
 /// The path of a module or an item. It starts with the crate: the name of its folder in `crates/`, or `wavetank`.
-pub type Module = Vec<String>;
+pub type ModulePath = Vec<String>;
 
-/// The module that a file is: `crates/sim/src/kv/mod.rs` is `sim::kv`, and `src/ui/state/tank.rs` is `wavetank::ui::tank`.
-pub fn module_of(path: &Path) -> Module {
+/// The module that a file is: `crates/sim/src/kv/mod.rs` is `sim::kv`, and `src/ui/state/run_store.rs` is `wavetank::ui::tank`.
+pub fn module_of(path: &Path) -> ModulePath {
     let parts: Vec<String> =
         path.with_extension("").iter().map(|part| part.to_string_lossy().into()).collect();
     let mut module = match &parts[..] {
@@ -23,8 +23,8 @@ pub fn module_of(path: &Path) -> Module {
 
 /// The paths in a source that lead into its own crate, each with its line. `children` are the modules within this one,
 /// which a path may begin with.
-pub fn imports(tokens: &[Token], module: &[String], children: &[String]) -> Vec<(u32, Module)> {
-    let mut reader = Reader { tokens, children, at: 0, found: Vec::new() };
+pub fn imports(tokens: &[RustToken], module: &[String], children: &[String]) -> Vec<(u32, ModulePath)> {
+    let mut reader = ImportScanner { tokens, children, at: 0, found: Vec::new() };
     // Track the enclosing inline modules, and for each open brace whether it began one.
     let mut here = module.to_vec();
     let mut braces = Vec::new();
@@ -53,28 +53,28 @@ pub fn imports(tokens: &[Token], module: &[String], children: &[String]) -> Vec<
 }
 
 /// Walks through the tokens and collects the imports.
-struct Reader<'a> {
-    tokens: &'a [Token],
+struct ImportScanner<'a> {
+    tokens: &'a [RustToken],
     children: &'a [String],
     at: usize,
-    found: Vec<(u32, Module)>,
+    found: Vec<(u32, ModulePath)>,
 }
 
-impl<'a> Reader<'a> {
-    fn kind(&self, ahead: usize) -> Option<&'a Kind> {
+impl<'a> ImportScanner<'a> {
+    fn kind(&self, ahead: usize) -> Option<&'a RustTokenKind> {
         self.tokens.get(self.at + ahead).map(|token| &token.kind)
     }
 
     fn name(&self, ahead: usize) -> Option<&'a str> {
         match self.kind(ahead)? {
-            Kind::Name(name) => Some(name),
+            RustTokenKind::Name(name) => Some(name),
             _ => None,
         }
     }
 
     fn mark(&self, ahead: usize) -> Option<char> {
         match self.kind(ahead)? {
-            Kind::Mark(mark) => Some(*mark),
+            RustTokenKind::Mark(mark) => Some(*mark),
             _ => None,
         }
     }
@@ -82,7 +82,7 @@ impl<'a> Reader<'a> {
     /// Whether a path starts here: a name before `::` that is not itself the continuation of a path.
     fn is_start(&self) -> bool {
         let before = self.at.checked_sub(1).map(|at| &self.tokens[at].kind);
-        before != Some(&Kind::Separator) && self.kind(1) == Some(&Kind::Separator)
+        before != Some(&RustTokenKind::Separator) && self.kind(1) == Some(&RustTokenKind::Separator)
     }
 
     /// Follows the path that starts here with the name `start`.
@@ -108,7 +108,7 @@ impl<'a> Reader<'a> {
     /// Parses the rest of an import whose resolved prefix is `path`, including any groups.
     fn branch(&mut self, mut path: Vec<String>) {
         let line = self.tokens[self.at - 1].line;
-        if self.kind(0) != Some(&Kind::Separator) {
+        if self.kind(0) != Some(&RustTokenKind::Separator) {
             return self.found.push((line, path));
         }
         self.at += 1;
@@ -132,16 +132,16 @@ impl<'a> Reader<'a> {
         self.at += 1;
         while let Some(kind) = self.kind(0) {
             match kind {
-                Kind::Mark('}') => {
+                RustTokenKind::Mark('}') => {
                     self.at += 1;
                     return;
                 }
-                Kind::Mark('*') => {
+                RustTokenKind::Mark('*') => {
                     self.found.push((line, path.to_vec()));
                     self.at += 1;
                 }
-                Kind::Name(name) if name == "as" => self.at += 2,
-                Kind::Name(name) => {
+                RustTokenKind::Name(name) if name == "as" => self.at += 2,
+                RustTokenKind::Name(name) => {
                     let mut longer = path.to_vec();
                     if name != "self" {
                         longer.push(name.clone());

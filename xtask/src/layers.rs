@@ -2,7 +2,7 @@
 
 use crate::imports::{imports, module_of};
 use crate::project;
-use crate::run::Outcome;
+use crate::subprocess::TaskResult;
 use crate::tokens::tokens;
 use std::path::Path;
 
@@ -19,7 +19,7 @@ const LAYERS: [(&str, &str); 6] = [
 const PAGE: &str = "wavetank::ui";
 
 /// Reads every source file, and reports the imports from a higher layer.
-pub fn check() -> Outcome {
+pub fn check() -> TaskResult {
     let sources = project::sources()?;
     for (parent, layers) in LAYERS {
         for layer in layers.split(' ').map(|layer| format!("{parent}::{layer}")) {
@@ -41,7 +41,7 @@ fn breaches_in(path: &Path, source: &str) -> Vec<String> {
     let module = module_of(path);
     let mut breaches: Vec<String> = imports(&tokens(source), &module, &[])
         .into_iter()
-        .filter_map(|(line, import)| Some((line, objection(&module, &import)?)))
+        .filter_map(|(line, import)| Some((line, explain_forbidden_import(&module, &import)?)))
         .map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display()))
         .collect();
     // Report a line only once, even if it names a layer twice.
@@ -50,7 +50,7 @@ fn breaches_in(path: &Path, source: &str) -> Vec<String> {
 }
 
 /// Why `module` may not import `path`, or `None` if it may.
-fn objection(module: &[String], path: &[String]) -> Option<String> {
+fn explain_forbidden_import(module: &[String], path: &[String]) -> Option<String> {
     LAYERS.iter().find_map(|(parent, layers)| {
         let prefix: Vec<String> = parent.split("::").map(String::from).collect();
         // The parent's own file is above all of its layers.
@@ -98,7 +98,7 @@ mod tests {
             ("kv/mod.rs", "use crate::sim::World;", 1),
             ("sim/mod.rs", "use crate::{kv::Store, raft::{self, Node}};", 0),
             ("sim/mod.rs", "use crate::{kv::Store, check::{Check, Goal as G}, raft};", 1),
-            ("sim/net.rs", "use crate::{check, kv, timeline};", 2),
+            ("sim/network.rs", "use crate::{check, kv, timeline};", 2),
             ("check.rs", "fn f() -> crate::timeline::Run { crate::timeline::Run::new() }", 1),
             ("sim/mod.rs", "use crate::check as checks;", 1),
             // Relative paths.
@@ -130,13 +130,13 @@ mod tests {
     #[test]
     fn the_page_has_layers_of_its_own() {
         let cases = [
-            ("src/ui/panels/feed.rs", "use crate::ui::{state::RunStore, widgets::menu, labels};", 0),
+            ("src/ui/panels/event_feed.rs", "use crate::ui::{state::RunStore, widgets::menu, labels};", 0),
             ("src/ui/panels/feed/view.rs", "use super::super::members::Members;", 0),
             ("src/ui/state/hooks.rs", "use crate::ui::runs::saved_runs;", 1),
-            ("src/ui/browser/pack.rs", "use super::super::export::file;", 1),
-            ("src/ui/picture/stage/view.rs", "use crate::ui::{panels::members, state::RunStore};", 1),
+            ("src/ui/browser/link_compression.rs", "use super::super::export::file;", 1),
+            ("src/ui/picture/cluster_view/view.rs", "use crate::ui::{panels::members, state::RunStore};", 1),
             ("src/ui/state/mod.rs", "use super::{browser::dom, widgets};", 1),
-            ("src/ui/panels/feed.rs", "use crate::ui::RunStore;", 1),
+            ("src/ui/panels/event_feed.rs", "use crate::ui::RunStore;", 1),
             ("src/ui/attic.rs", "use crate::ui::state::RunStore;", 1),
             ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::state;", 0),
         ];

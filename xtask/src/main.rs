@@ -4,34 +4,34 @@
 
 mod bench;
 mod browser;
-mod builds;
+mod campaign_examples;
 mod catalogue;
 mod check;
-mod cycles;
-mod engines;
-mod hygiene;
+mod compare_builds;
+mod doc_links;
+mod fewest_moves;
+mod import_cycles;
 mod imports;
 mod layers;
-mod links;
+mod machine_paths;
 mod npm;
 mod options;
-mod pars;
 mod project;
 mod python_kit;
-mod run;
+mod screenshots;
 mod setup;
-mod shots;
+mod subprocess;
 mod testing;
 mod tokens;
 mod tools;
+mod translations;
 mod trunk;
 mod versions;
-mod views;
-mod words;
+mod view_separation;
 
-use options::Options;
-use run::Outcome;
+use options::TaskArguments;
 use std::process::ExitCode;
+use subprocess::TaskResult;
 
 const USAGE: &str = "\
 Usage: cargo xtask <command>
@@ -71,31 +71,31 @@ fn main() -> ExitCode {
 }
 
 /// Hands the rest of the command line to the command that it names.
-fn dispatch(arguments: &[String]) -> Outcome {
+fn dispatch(arguments: &[String]) -> TaskResult {
     let Some((command, rest)) = arguments.split_first() else {
         println!("{USAGE}");
         return Err("name one of the commands above.".into());
     };
     match command.as_str() {
-        "serve" => trunk::serve(&Options::parse(rest, &["--open", "--release"], &["--port"])?),
+        "serve" => trunk::serve(&TaskArguments::parse(rest, &["--open", "--release"], &["--port"])?),
         "test" => testing::test(rest),
-        "check" => Options::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
-        "kit" => Options::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
-        "pars" => Options::parse(rest, &[], &[]).and_then(|_| pars::pars()),
+        "check" => TaskArguments::parse(rest, &[], &["--only"]).and_then(|options| check::check(&options)),
+        "kit" => TaskArguments::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
+        "pars" => TaskArguments::parse(rest, &[], &[]).and_then(|_| fewest_moves::update_lessons()),
         "words" => match rest {
-            [flag, file] if flag == "--unsaid" => words::unsaid(file),
-            [code] => words::missing(code),
+            [flag, file] if flag == "--unsaid" => translations::print_untested(file),
+            [code] => translations::print_untranslated(code),
             _ => Err("name a language, such as `zh`.".into()),
         },
-        "dist" => trunk::dist(&Options::parse(rest, &[], &["--public-url"])?),
-        "npm" => npm::npm(&Options::parse(rest, &[], &["--out"])?),
+        "dist" => trunk::dist(&TaskArguments::parse(rest, &[], &["--public-url"])?),
+        "npm" => npm::npm(&TaskArguments::parse(rest, &[], &["--out"])?),
         "bench" => {
             let values = ["--against", "--builds", "--rounds", "--lighthouse"];
-            bench::bench(&Options::parse(rest, &["--lighthouse"], &values)?)
+            bench::bench(&TaskArguments::parse(rest, &["--lighthouse"], &values)?)
         }
-        "scripts" => Options::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
-        "weigh" => Options::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
-        "shots" => Options::parse(rest, &[], &[]).and_then(|_| shots::shots()),
+        "scripts" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
+        "weigh" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
+        "shots" => TaskArguments::parse(rest, &[], &[]).and_then(|_| screenshots::take_screenshots()),
         "help" | "--help" | "-h" => {
             println!("{USAGE}");
             Ok(())

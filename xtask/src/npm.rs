@@ -1,10 +1,10 @@
 //! `cargo xtask npm`: the npm package with the library, the page and the program that serves it, in target/npm/wavetank.
 
-use crate::options::Options;
+use crate::options::TaskArguments;
 use crate::project::{self, copy};
-use crate::run::{Outcome, cargo, command, run, step};
 use crate::setup::{self, WASM};
-use crate::tools::Tool;
+use crate::subprocess::{TaskResult, cargo, command, run, step};
+use crate::tools::BuildTool;
 use crate::{trunk, versions};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 /// The folder with the npm package's JavaScript sources.
 const SOURCE: &str = "crates/js/npm";
 /// The files in `SOURCE` whose placeholders are filled in from Cargo.toml.
-const WRITTEN: [&str; 5] = ["simulation.js", "simulation.d.ts", "node.js", "browser.js", "package.json"];
+const TEMPLATES: [&str; 5] = ["simulation.js", "simulation.d.ts", "node.js", "browser.js", "package.json"];
 /// The files and folders that are copied unchanged, each with its name in the package.
-const TAKEN: [(&str, &str); 5] = [
+const COPIED: [(&str, &str); 5] = [
     ("crates/js/npm/program", "program"),
     ("docs", "docs"),
     ("CHANGELOG.md", "CHANGELOG.md"),
@@ -23,7 +23,7 @@ const TAKEN: [(&str, &str); 5] = [
 ];
 
 /// Builds the page and the package. `--out` names a folder that gets a copy.
-pub fn npm(options: &Options) -> Outcome {
+pub fn npm(options: &TaskArguments) -> TaskResult {
     let mut package = build(&trunk::build_release(None)?)?;
     if let Some(out) = options.value("--out").map(|out| project::root().join(out)) {
         copy(&package, &out)?;
@@ -42,28 +42,28 @@ pub fn folder() -> PathBuf {
 }
 
 /// Builds the package around a built page, and returns its folder.
-pub fn build(page: &Path) -> Outcome<PathBuf> {
+pub fn build(page: &Path) -> TaskResult<PathBuf> {
     setup::wasm_target()?;
     let folder = folder();
     step("building the package for JavaScript into target/npm", "2 minutes", || {
         // Remove the files of earlier builds, which would otherwise be published too.
         let _ = fs::remove_dir_all(&folder);
-        module(&folder)?;
+        build_wasm_module(&folder)?;
         run(command("node").args(["tools/licences.mjs", "package"]).arg(folder.join("LICENSES.txt")))?;
         let manifest = project::read("Cargo.toml")?;
-        for name in WRITTEN {
+        for name in TEMPLATES {
             let text = project::read(Path::new(SOURCE).join(name))?;
-            project::write(&folder.join(name), &filled(&text, &manifest)?)?;
+            project::write(&folder.join(name), &fill_template(&text, &manifest)?)?;
         }
-        project::write(&folder.join("README.md"), &from_the_root(&project::read("docs/npm.md")?))?;
+        project::write(&folder.join("README.md"), &rebase_links(&project::read("docs/npm.md")?))?;
         copy(page, &folder.join("page"))?;
-        TAKEN.iter().try_for_each(|(from, to)| copy(&project::root().join(from), &folder.join(to)))
+        COPIED.iter().try_for_each(|(from, to)| copy(&project::root().join(from), &folder.join(to)))
     })?;
     Ok(folder)
 }
 
 /// Builds the WebAssembly module and its JavaScript bindings: core_bg.wasm and core.js.
-fn module(folder: &Path) -> Outcome {
+fn build_wasm_module(folder: &Path) -> TaskResult {
     // The crate type is given here and not in Cargo.toml, where it would make every other build produce a
     // cdylib too.
     let mut build = cargo();
@@ -71,16 +71,16 @@ fn module(folder: &Path) -> Outcome {
     build.args(setup::FOR_WASM);
     run(build.arg("--release"))?;
     let built = project::target().join(WASM).join("release").join("wavetank.wasm");
-    let mut bind = command(Tool::WasmBindgen.provide()?);
+    let mut bind = command(BuildTool::WasmBindgen.provide()?);
     bind.args(["--target", "web", "--no-typescript", "--out-name", "core", "--out-dir"]);
     run(bind.arg(folder).arg(built))?;
     let wasm = folder.join("core_bg.wasm");
     // Higher optimisation levels take much longer, for about the same size and speed.
-    run(command(Tool::WasmOpt.provide()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
+    run(command(BuildTool::WasmOpt.provide()?).arg("-O1").arg(&wasm).arg("-o").arg(&wasm))
 }
 
 /// Rewrites the links of a page in docs/, so that they work from the package's root.
-fn from_the_root(text: &str) -> String {
+fn rebase_links(text: &str) -> String {
     let mut parts = text.split("](");
     let first = parts.next().unwrap_or_default().to_string();
     parts.fold(first, |text, rest| {
@@ -93,7 +93,7 @@ fn from_the_root(text: &str) -> String {
 }
 
 /// Replaces the placeholders VERSION, DESCRIPTION and LICENSE with the values in Cargo.toml.
-fn filled(text: &str, manifest: &str) -> Outcome<String> {
+fn fill_template(text: &str, manifest: &str) -> TaskResult<String> {
     ["version", "description", "license"].iter().try_fold(text.to_string(), |text, name| {
         let value = versions::value(manifest, name).ok_or(format!("Cargo.toml has no {name}."))?;
         Ok(text.replace(&format!("\"{}\"", name.to_uppercase()), &format!("{value:?}")))
@@ -109,7 +109,7 @@ mod tests {
         let manifest = "[package]\nname = \"wavetank\"\nversion = \"0.1.0\"\ndescription = \"A tank.\"\nlicense = \"MIT\"";
         let text = r#"{ "version": "VERSION", "description": "DESCRIPTION", "license": "LICENSE" }"#;
         let full = r#"{ "version": "0.1.0", "description": "A tank.", "license": "MIT" }"#;
-        assert_eq!(filled(text, manifest).as_deref(), Ok(full));
-        assert!(filled(text, "version = \"1\"").unwrap_err().contains("no description"));
+        assert_eq!(fill_template(text, manifest).as_deref(), Ok(full));
+        assert!(fill_template(text, "version = \"1\"").unwrap_err().contains("no description"));
     }
 }

@@ -1,30 +1,34 @@
 //! Parses xtask's few command-line options, without a library that would slow its first build.
 
-use crate::run::Outcome;
+use crate::subprocess::TaskResult;
 use std::collections::BTreeMap;
 
 /// The arguments that follow the name of an xtask command.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Options {
+pub struct TaskArguments {
     flags: Vec<String>,
     values: BTreeMap<String, String>,
     word: Option<String>,
 }
 
-impl Options {
+impl TaskArguments {
     /// Parses `arguments`. Options in `flags` take no value, and those in `values` take one, as `--port 80`
     /// or `--port=80`. For an option in both lists, the value is optional.
-    pub fn parse(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
-        let options = Options::parse_with_word(arguments, flags, values)?;
+    pub fn parse(arguments: &[String], flags: &[&str], values: &[&str]) -> TaskResult<TaskArguments> {
+        let options = TaskArguments::parse_with_word(arguments, flags, values)?;
         match options.word() {
             Some(word) => Err(unknown(word, flags, values)),
             None => Ok(options),
         }
     }
 
-    /// Like [`Options::parse`], but also accepts one positional argument.
-    pub fn parse_with_word(arguments: &[String], flags: &[&str], values: &[&str]) -> Outcome<Options> {
-        let mut options = Options::default();
+    /// Like [`TaskArguments::parse`], but also accepts one positional argument.
+    pub fn parse_with_word(
+        arguments: &[String],
+        flags: &[&str],
+        values: &[&str],
+    ) -> TaskResult<TaskArguments> {
+        let mut options = TaskArguments::default();
         let mut words = arguments.iter();
         while let Some(word) = words.next() {
             let (name, inline) = match word.split_once('=') {
@@ -74,9 +78,9 @@ fn unknown(word: &str, flags: &[&str], values: &[&str]) -> String {
 mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Outcome<Options> {
+    fn parse(line: &str) -> TaskResult<TaskArguments> {
         let words: Vec<String> = line.split_whitespace().map(str::to_string).collect();
-        Options::parse(&words, &["--open"], &["--port"])
+        TaskArguments::parse(&words, &["--open"], &["--port"])
     }
 
     #[test]
@@ -89,7 +93,7 @@ mod tests {
     fn what_is_flag_and_value_may_stand_alone() {
         let read = |line: &str| {
             let words: Vec<String> = line.split_whitespace().map(str::to_string).collect();
-            let options = Options::parse(&words, &["--of"], &["--of", "--port"]).unwrap();
+            let options = TaskArguments::parse(&words, &["--of"], &["--of", "--port"]).unwrap();
             (options.has("--of"), options.value("--of").map(str::to_string))
         };
         let named = (true, Some("dist".to_string()));
@@ -114,8 +118,11 @@ mod tests {
     #[test]
     fn one_word_is_taken_only_where_the_command_has_one() {
         let words = ["votes", "--open", "terms"].map(String::from);
-        assert_eq!(Options::parse_with_word(&words[..2], &["--open"], &[]).unwrap().word(), Some("votes"));
-        assert!(Options::parse_with_word(&words, &["--open"], &[]).unwrap_err().contains("`terms`"));
+        assert_eq!(
+            TaskArguments::parse_with_word(&words[..2], &["--open"], &[]).unwrap().word(),
+            Some("votes")
+        );
+        assert!(TaskArguments::parse_with_word(&words, &["--open"], &[]).unwrap_err().contains("`terms`"));
         assert!(parse("votes").unwrap_err().contains("`votes` is not an option"));
     }
 

@@ -1,6 +1,6 @@
 //! The repository's paths, and helpers that read, write and list its files.
 
-use crate::run::Outcome;
+use crate::subprocess::TaskResult;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -26,14 +26,14 @@ pub fn tools() -> PathBuf {
 }
 
 /// Reads a text file, given by its path from the repository's root.
-pub fn read(path: impl AsRef<Path>) -> Outcome<String> {
+pub fn read(path: impl AsRef<Path>) -> TaskResult<String> {
     let path = path.as_ref();
     fs::read_to_string(root().join(path))
         .map_err(|error| format!("{} cannot be read: {error}.", path.display()))
 }
 
 /// Writes a file, and creates its folder if needed.
-pub fn write(path: &Path, text: &str) -> Outcome {
+pub fn write(path: &Path, text: &str) -> TaskResult {
     let folder = path.parent().unwrap_or(Path::new("."));
     fs::create_dir_all(folder)
         .and_then(|()| fs::write(path, text))
@@ -41,7 +41,7 @@ pub fn write(path: &Path, text: &str) -> Outcome {
 }
 
 /// Copies a file, or a folder with all that is in it.
-pub fn copy(from: &Path, to: &Path) -> Outcome {
+pub fn copy(from: &Path, to: &Path) -> TaskResult {
     let cannot = |error| format!("{} cannot be copied: {error}.", from.display());
     if !from.is_dir() {
         return fs::copy(from, to).map(drop).map_err(cannot);
@@ -55,7 +55,7 @@ pub fn copy(from: &Path, to: &Path) -> Outcome {
 }
 
 /// Every Rust file of the product, with its path from the root and its text.
-pub fn sources() -> Outcome<Vec<(PathBuf, String)>> {
+pub fn sources() -> TaskResult<Vec<(PathBuf, String)>> {
     Ok([rust_files("src")?, rust_files("crates")?].concat())
 }
 
@@ -63,7 +63,7 @@ pub fn sources() -> Outcome<Vec<(PathBuf, String)>> {
 ///
 /// # Errors
 /// If the folder has no Rust files, since a check that reads nothing would pass.
-pub fn rust_files(folder: &str) -> Outcome<Vec<(PathBuf, String)>> {
+pub fn rust_files(folder: &str) -> TaskResult<Vec<(PathBuf, String)>> {
     let root = root();
     let found = files(&root.join(folder), ".rs");
     if found.is_empty() {

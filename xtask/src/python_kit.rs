@@ -3,7 +3,7 @@
 //! That file is committed, so that cargo and the page's bundler read it without a build step, and the linters check it too.
 
 use crate::project;
-use crate::run::Outcome;
+use crate::subprocess::TaskResult;
 use std::collections::{BTreeMap, BTreeSet};
 
 const SOURCES: &str = "crates/guest/kits/python";
@@ -14,12 +14,12 @@ const MODULES: &str =
     "interface messages checks codec instance errors host clock protocol state_file udp member prompt main";
 
 /// Writes the joined file.
-pub fn write() -> Outcome {
+pub fn write() -> TaskResult {
     project::write(&project::root().join(JOINED), &join_modules()?)
 }
 
 /// Fails if the joined file differs from its sources.
-pub fn check() -> Outcome {
+pub fn check() -> TaskResult {
     if project::read(JOINED)? == join_modules()? {
         Ok(())
     } else {
@@ -27,7 +27,7 @@ pub fn check() -> Outcome {
     }
 }
 
-fn join_modules() -> Outcome<String> {
+fn join_modules() -> TaskResult<String> {
     let mut imports = StandardImports::default();
     let (introduction, mut code) = read_module("__init__", &mut imports)?;
     for name in MODULES.split(' ') {
@@ -43,7 +43,7 @@ fn join_modules() -> Outcome<String> {
 }
 
 /// Returns a module's docstring, and its code without the imports.
-fn read_module(name: &str, imports: &mut StandardImports) -> Outcome<(String, String)> {
+fn read_module(name: &str, imports: &mut StandardImports) -> TaskResult<(String, String)> {
     let path = format!("{SOURCES}/{name}.py");
     let text = project::read(&path)?;
     let parts = text.strip_prefix("\"\"\"").and_then(|rest| rest.split_once("\"\"\"\n\n"));

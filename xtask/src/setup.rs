@@ -4,7 +4,7 @@
 //! a folder named after its version. Nothing outside is upgraded or replaced.
 
 use crate::project;
-use crate::run::{Outcome, cargo, command, npm, output, run, step};
+use crate::subprocess::{TaskResult, cargo, command, npm, output, run, step};
 use std::env;
 use std::ffi::OsString;
 use std::fs;
@@ -21,7 +21,7 @@ pub const FOR_WASM: [&str; 3] = ["--target", WASM, "--no-default-features"];
 const LIGHTHOUSE: &str = "12.8.2";
 
 /// Makes other `cargo xtask` commands wait, until the result is dropped, before they install the same thing.
-pub fn lock(name: &str) -> Outcome<fs::File> {
+pub fn lock(name: &str) -> TaskResult<fs::File> {
     let path = project::tools().join(format!("{name}.lock"));
     let file = fs::create_dir_all(project::tools()).and_then(|()| fs::File::create(&path));
     file.and_then(|file| file.lock().map(|()| file))
@@ -29,7 +29,7 @@ pub fn lock(name: &str) -> Outcome<fs::File> {
 }
 
 /// Writes the flags that `.cargo/config.toml` includes. Panic messages name source files, and would publish the builder's folders.
-fn remap_paths() -> Outcome {
+fn remap_paths() -> TaskResult {
     let home = env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
     let mut folders = project::entries(&home.join("registry").join("src"));
@@ -54,7 +54,7 @@ fn format_remap_config(folders: &[PathBuf]) -> String {
 }
 
 /// Prepares Rust for building WebAssembly.
-pub fn wasm_target() -> Outcome {
+pub fn wasm_target() -> TaskResult {
     let _lock = lock("rustup")?;
     remap_paths()?;
     let folder = output(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
@@ -69,7 +69,7 @@ pub fn wasm_target() -> Outcome {
 }
 
 /// Installs rustfmt and clippy with rustup, if they are missing.
-pub fn components() -> Outcome {
+pub fn components() -> TaskResult {
     for (tool, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if output(cargo().args([tool, "--version"])).is_none() {
             step(&format!("adding {component}"), "20 seconds", || {
@@ -81,7 +81,7 @@ pub fn components() -> Outcome {
 }
 
 /// Installs a package from npm into a folder.
-pub fn from_npm(folder: &Path, package: &str, version: &str) -> Outcome {
+pub fn from_npm(folder: &Path, package: &str, version: &str) -> TaskResult {
     node()?;
     step(&format!("installing {package} {version} into target/tools"), "20 seconds", || {
         fs::create_dir_all(folder)
@@ -93,7 +93,7 @@ pub fn from_npm(folder: &Path, package: &str, version: &str) -> Outcome {
 }
 
 /// Installs Lighthouse from npm, and returns the path of its script. Only benchmarks need it.
-pub fn lighthouse() -> Outcome<PathBuf> {
+pub fn lighthouse() -> TaskResult<PathBuf> {
     let folder = project::tools().join(format!("lighthouse-{LIGHTHOUSE}"));
     let script = folder.join("node_modules/lighthouse/cli/index.js");
     if !script.is_file() {
@@ -103,7 +103,7 @@ pub fn lighthouse() -> Outcome<PathBuf> {
 }
 
 /// Checks that a recent enough Node is installed. xtask never installs it.
-pub fn node() -> Outcome {
+pub fn node() -> TaskResult {
     let version = output(command("node").arg("--version")).unwrap_or_default();
     let major = version.trim_start_matches('v').split('.').next().and_then(|number| number.parse().ok());
     match major {
@@ -114,7 +114,7 @@ pub fn node() -> Outcome {
 }
 
 /// Makes sure that Python is available, for the tests of `wavetank test` and the Python linters.
-pub fn python() -> Outcome {
+pub fn python() -> TaskResult {
     let is_there = || {
         output(command("python3").args(["-c", "import sys, ensurepip; assert sys.version_info >= (3, 9)"]))
             .is_some()
@@ -130,7 +130,7 @@ pub fn python() -> Outcome {
 }
 
 /// Installs a program from PyPI into its own environment below target/tools/, and returns its path.
-pub fn from_pypi(name: &str, version: &str) -> Outcome<PathBuf> {
+pub fn from_pypi(name: &str, version: &str) -> TaskResult<PathBuf> {
     let folder = project::tools().join(format!("{name}-{version}"));
     let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
     if on_path(&programs.join(name)).is_none() {
@@ -144,7 +144,7 @@ pub fn from_pypi(name: &str, version: &str) -> Outcome<PathBuf> {
 }
 
 /// Installs what a folder needs from npm, as its lock file says.
-pub fn node_modules(name: &str) -> Outcome {
+pub fn node_modules(name: &str) -> TaskResult {
     node()?;
     let _lock = lock("npm")?;
     let folder = project::root().join(name);
@@ -188,7 +188,7 @@ pub fn on_path(program: &Path) -> Option<PathBuf> {
 pub const GO_KIT: &str = "crates/guest/kits/go";
 
 /// The folder with `go` and `gofmt`: those on the PATH, or else conda-forge's.
-pub fn go() -> Outcome<PathBuf> {
+pub fn go() -> TaskResult<PathBuf> {
     let installed = on_path(Path::new("go")).filter(|_| on_path(Path::new("gofmt")).is_some());
     match installed.as_deref().and_then(Path::parent) {
         Some(folder) => Ok(folder.into()),
@@ -199,14 +199,14 @@ pub fn go() -> Outcome<PathBuf> {
 }
 
 /// The PATH with Go on it.
-pub fn add_go_to_path() -> Outcome<OsString> {
+pub fn add_go_to_path() -> TaskResult<OsString> {
     let usual = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths([go()?].into_iter().chain(env::split_paths(&usual)));
     path.map_err(|why| format!("Go's folder can't be put on the PATH: {why}."))
 }
 
 /// A Go command in one of the project's modules. With `-trimpath`, it shares what `--lab` has compiled.
-pub fn go_command(verb: &str, module: &str) -> Outcome<Command> {
+pub fn go_command(verb: &str, module: &str) -> TaskResult<Command> {
     let mut go = command(go()?.join("go"));
     go.args([verb, "-trimpath", "./..."]).current_dir(project::root().join(module)).env("CGO_ENABLED", "0");
     go.env("PATH", add_go_to_path()?);
@@ -214,7 +214,7 @@ pub fn go_command(verb: &str, module: &str) -> Outcome<Command> {
 }
 
 /// A folder below target/tools/ with packages of conda-forge, whose programs are in its `bin`.
-pub fn conda(name: &str, packages: &[&str]) -> Outcome<PathBuf> {
+pub fn conda(name: &str, packages: &[&str]) -> TaskResult<PathBuf> {
     let folder = project::tools().join(name);
     let _lock = lock(name)?;
     if !folder.join("conda-meta").exists() {
@@ -224,7 +224,7 @@ pub fn conda(name: &str, packages: &[&str]) -> Outcome<PathBuf> {
 }
 
 /// Installs packages of conda-forge into a folder.
-pub fn from_conda(folder: &Path, packages: &[&str]) -> Outcome {
+pub fn from_conda(folder: &Path, packages: &[&str]) -> TaskResult {
     let packages_told = packages.join(" and ");
     if on_path(Path::new("micromamba")).is_none() {
         return Err(format!("install micromamba, which brings {packages_told}, and try again."));

@@ -2,25 +2,25 @@
 //!
 //! Without a flag it runs the quick tier. `CONTRIBUTING.md` says what the other tiers add.
 
+mod counts;
 mod node;
 mod page;
 mod rust;
 mod slowest;
-mod tally;
 
-use crate::options::Options;
-use crate::run::{Outcome, lasted};
+use crate::options::TaskArguments;
+use crate::subprocess::{TaskResult, format_duration};
 use crate::{project, trunk};
-use slowest::FileTimes;
+use counts::TestCounts;
+use slowest::TestFileDurations;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 use std::time::Instant;
-use tally::Tally;
 
 /// How thorough a test run is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Tier {
+enum TestTier {
     Quick,
     Full,
     Long,
@@ -28,28 +28,28 @@ enum Tier {
 
 /// Which tests were asked for.
 #[derive(Clone, Copy, Debug)]
-struct Selection<'a> {
-    tier: Tier,
+struct TestSelection<'a> {
+    tier: TestTier,
     /// Only tests with this in their name.
     filter: Option<&'a str>,
     /// The index, from 0, and the number of parts into which the page's test files are divided.
     shard: (usize, usize),
     /// The outcome of building the site.
-    site: &'a OnceLock<Outcome<PathBuf>>,
-    times: &'a FileTimes,
+    site: &'a OnceLock<TaskResult<PathBuf>>,
+    times: &'a TestFileDurations,
 }
 
-impl Selection<'_> {
+impl TestSelection<'_> {
     /// Sets the environment variable that makes tests run their long variants.
-    fn announce<'a>(&self, tests: &'a mut Command) -> &'a mut Command {
-        tests.envs((self.tier == Tier::Long).then_some(("WAVETANK_LONG", "1")))
+    fn set_tier_variable<'a>(&self, tests: &'a mut Command) -> &'a mut Command {
+        tests.envs((self.tier == TestTier::Long).then_some(("WAVETANK_LONG", "1")))
     }
 
     /// The site under test, built once for all phases. The quick tier takes the development build.
-    fn build_site(&self) -> Outcome<PathBuf> {
+    fn build_site(&self) -> TaskResult<PathBuf> {
         let build = || match find_prebuilt("WAVETANK_SITE") {
             Some(folder) => folder,
-            None if self.tier == Tier::Quick => trunk::build_development(),
+            None if self.tier == TestTier::Quick => trunk::build_development(),
             None => trunk::build_release(None),
         };
         self.site.get_or_init(build).clone()
@@ -57,7 +57,7 @@ impl Selection<'_> {
 }
 
 /// Returns the prebuilt folder that an environment variable names, which is tested instead of a new build.
-fn find_prebuilt(variable: &str) -> Option<Outcome<PathBuf>> {
+fn find_prebuilt(variable: &str) -> Option<TaskResult<PathBuf>> {
     let folder = project::root().join(std::env::var_os(variable)?);
     if !folder.is_dir() {
         return Some(Err(format!("{variable} names {}, which is no folder.", folder.display())));
@@ -67,25 +67,25 @@ fn find_prebuilt(variable: &str) -> Option<Outcome<PathBuf>> {
 }
 
 /// A phase of testing: its name, the first tier that includes it, and the function that runs it.
-type Phase = (&'static str, Tier, fn(Selection) -> Outcome<Tally>);
+type TestPhase = (&'static str, TestTier, fn(TestSelection) -> TaskResult<TestCounts>);
 
-const PHASES: [Phase; 8] = [
-    ("native", Tier::Quick, rust::native),
-    ("wasm", Tier::Quick, rust::wasm),
-    ("slow", Tier::Full, rust::slow),
-    ("package", Tier::Full, node::package),
-    ("page", Tier::Full, page::all),
-    ("journeys", Tier::Long, page::journeys),
-    ("trunk", Tier::Long, page::trunk),
-    ("peers", Tier::Long, rust::peers),
+const PHASES: [TestPhase; 8] = [
+    ("native", TestTier::Quick, rust::native),
+    ("wasm", TestTier::Quick, rust::wasm),
+    ("slow", TestTier::Full, rust::slow),
+    ("package", TestTier::Full, node::package),
+    ("page", TestTier::Full, page::all),
+    ("journeys", TestTier::Long, page::journeys),
+    ("trunk", TestTier::Long, page::trunk),
+    ("peers", TestTier::Long, rust::peers),
 ];
 
 /// Runs every phase, even if one before it failed, and ends with the line `N passed, N failed, N skipped`.
-pub fn test(arguments: &[String]) -> Outcome {
-    let options = Options::parse_with_word(arguments, &["--full", "--long"], &["--only", "--shard"])?;
-    let mut total = Tally::default();
+pub fn test(arguments: &[String]) -> TaskResult {
+    let options = TaskArguments::parse_with_word(arguments, &["--full", "--long"], &["--only", "--shard"])?;
+    let mut total = TestCounts::default();
     let site = OnceLock::new();
-    let times = FileTimes::default();
+    let times = TestFileDurations::default();
     let selection = selection(&options, &site, &times)?;
     for (name, _, run) in phases(selection.tier, options.value("--only"))? {
         total += timed(name, &times, || run(selection));
@@ -99,16 +99,16 @@ pub fn test(arguments: &[String]) -> Outcome {
 }
 
 fn selection<'a>(
-    options: &'a Options,
-    site: &'a OnceLock<Outcome<PathBuf>>,
-    times: &'a FileTimes,
-) -> Outcome<Selection<'a>> {
+    options: &'a TaskArguments,
+    site: &'a OnceLock<TaskResult<PathBuf>>,
+    times: &'a TestFileDurations,
+) -> TaskResult<TestSelection<'a>> {
     let tier = match (options.has("--long"), options.has("--full")) {
-        (true, _) => Tier::Long,
-        (false, true) => Tier::Full,
-        (false, false) => Tier::Quick,
+        (true, _) => TestTier::Long,
+        (false, true) => TestTier::Full,
+        (false, false) => TestTier::Quick,
     };
-    Ok(Selection {
+    Ok(TestSelection {
         tier,
         site,
         times,
@@ -117,7 +117,7 @@ fn selection<'a>(
     })
 }
 
-fn shard(text: &str) -> Outcome<(usize, usize)> {
+fn shard(text: &str) -> TaskResult<(usize, usize)> {
     let numbers = text.split_once('/').and_then(|(part, of)| Some((part.parse().ok()?, of.parse().ok()?)));
     match numbers {
         Some((part, of)) if (1..=of).contains(&part) => Ok((part - 1, of)),
@@ -126,7 +126,7 @@ fn shard(text: &str) -> Outcome<(usize, usize)> {
 }
 
 /// Returns the phases in the comma-separated list `only`, or else all phases of the tier.
-fn phases(tier: Tier, only: Option<&str>) -> Outcome<Vec<Phase>> {
+fn phases(tier: TestTier, only: Option<&str>) -> TaskResult<Vec<TestPhase>> {
     let Some(only) = only else {
         return Ok(PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect());
     };
@@ -142,11 +142,15 @@ fn phases(tier: Tier, only: Option<&str>) -> Outcome<Vec<Phase>> {
 }
 
 /// Runs a phase, and prints its result, its time and its slowest files.
-fn timed(name: &str, times: &FileTimes, tests: impl FnOnce() -> Outcome<Tally>) -> Tally {
+fn timed(
+    name: &str,
+    times: &TestFileDurations,
+    tests: impl FnOnce() -> TaskResult<TestCounts>,
+) -> TestCounts {
     println!("\n== {name}");
     let start = Instant::now();
-    let tally = Tally::or_failure(tests());
-    println!("xtask: {name}: {tally} in {}.", lasted(start.elapsed()));
+    let tally = TestCounts::or_failure(tests());
+    println!("xtask: {name}: {tally} in {}.", format_duration(start.elapsed()));
     for line in times.take_slowest() {
         println!("{line}");
     }
@@ -157,17 +161,17 @@ fn timed(name: &str, times: &FileTimes, tests: impl FnOnce() -> Outcome<Tally>) 
 mod tests {
     use super::*;
 
-    fn names(tier: Tier, only: Option<&str>) -> Outcome<String> {
+    fn names(tier: TestTier, only: Option<&str>) -> TaskResult<String> {
         phases(tier, only).map(|phases| phases.iter().map(|phase| phase.0).collect::<Vec<_>>().join(" "))
     }
 
     #[test]
     fn each_tier_adds_phases() {
-        assert_eq!(names(Tier::Quick, None).unwrap(), "native wasm");
-        assert_eq!(names(Tier::Full, None).unwrap(), "native wasm slow package page");
-        assert_eq!(names(Tier::Long, Some("peers,wasm")).unwrap(), "peers wasm");
-        assert_eq!(names(Tier::Quick, Some("page,journeys")).unwrap(), "page journeys");
-        assert!(names(Tier::Quick, Some("pages")).unwrap_err().contains("no phase `pages`"));
+        assert_eq!(names(TestTier::Quick, None).unwrap(), "native wasm");
+        assert_eq!(names(TestTier::Full, None).unwrap(), "native wasm slow package page");
+        assert_eq!(names(TestTier::Long, Some("peers,wasm")).unwrap(), "peers wasm");
+        assert_eq!(names(TestTier::Quick, Some("page,journeys")).unwrap(), "page journeys");
+        assert!(names(TestTier::Quick, Some("pages")).unwrap_err().contains("no phase `pages`"));
     }
 
     #[test]
@@ -176,8 +180,8 @@ mod tests {
         assert!(script.contains("\ncargo xtask test </dev/null"));
         let lists = script.split("cargo xtask test --full --only ").skip(1);
         let added: Vec<&str> = lists.filter_map(|rest| rest.split(' ').next()).collect();
-        let run = [names(Tier::Quick, None), names(Tier::Full, Some(&added.join(",")))];
-        assert_eq!(run.map(Result::unwrap).join(" "), names(Tier::Full, None).unwrap());
+        let run = [names(TestTier::Quick, None), names(TestTier::Full, Some(&added.join(",")))];
+        assert_eq!(run.map(Result::unwrap).join(" "), names(TestTier::Full, None).unwrap());
     }
 
     #[test]

@@ -4,14 +4,14 @@ use proc_macro2::{Delimiter, Spacing, Span, TokenStream, TokenTree};
 
 /// A token with its line number, counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Token {
+pub struct RustToken {
     pub line: u32,
-    pub kind: Kind,
+    pub kind: RustTokenKind,
 }
 
 /// The kinds of tokens that the checks need to distinguish.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum RustTokenKind {
     /// A name or keyword; `r#name` is `name`.
     Name(String),
     /// The path separator `::`.
@@ -23,30 +23,30 @@ pub enum Kind {
 }
 
 /// Tokenises `source`. Invalid Rust gives no tokens, and is left for the compiler to report.
-pub fn tokens(source: &str) -> Vec<Token> {
+pub fn tokens(source: &str) -> Vec<RustToken> {
     let mut tokens = Vec::new();
     flatten(source.parse().unwrap_or_default(), &mut tokens);
     tokens
 }
 
-fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
-    let token = |span: Span, kind| Token { line: span.start().line as u32, kind };
+fn flatten(stream: TokenStream, tokens: &mut Vec<RustToken>) {
+    let token = |span: Span, kind| RustToken { line: span.start().line as u32, kind };
     let mut trees = stream.into_iter().peekable();
     while let Some(tree) = trees.next() {
         let is_colon = |tree: &TokenTree| matches!(tree, TokenTree::Punct(mark) if mark.as_char() == ':');
         let kind = match &tree {
-            TokenTree::Ident(name) => Kind::Name(name.to_string().trim_start_matches("r#").into()),
+            TokenTree::Ident(name) => RustTokenKind::Name(name.to_string().trim_start_matches("r#").into()),
             TokenTree::Punct(mark)
                 if is_colon(&tree)
                     && mark.spacing() == Spacing::Joint
                     && trees.next_if(is_colon).is_some() =>
             {
-                Kind::Separator
+                RustTokenKind::Separator
             }
-            TokenTree::Punct(mark) => Kind::Mark(mark.as_char()),
+            TokenTree::Punct(mark) => RustTokenKind::Mark(mark.as_char()),
             TokenTree::Literal(literal) => match literal.to_string().strip_prefix('"') {
-                Some(text) => Kind::Text(text.trim_end_matches('"').into()),
-                None => Kind::Mark('"'),
+                Some(text) => RustTokenKind::Text(text.trim_end_matches('"').into()),
+                None => RustTokenKind::Mark('"'),
             },
             TokenTree::Group(group) => {
                 let (open, close) = match group.delimiter() {
@@ -54,9 +54,9 @@ fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
                     Delimiter::Bracket => ('[', ']'),
                     Delimiter::Parenthesis | Delimiter::None => ('(', ')'),
                 };
-                tokens.push(token(group.span_open(), Kind::Mark(open)));
+                tokens.push(token(group.span_open(), RustTokenKind::Mark(open)));
                 flatten(group.stream(), tokens);
-                tokens.push(token(group.span_close(), Kind::Mark(close)));
+                tokens.push(token(group.span_close(), RustTokenKind::Mark(close)));
                 continue;
             }
         };
@@ -70,11 +70,11 @@ mod tests {
 
     /// Returns the tokens as one string, for comparison.
     fn words(source: &str) -> String {
-        let word = |token: Token| match token.kind {
-            Kind::Name(name) => name,
-            Kind::Separator => "::".to_string(),
-            Kind::Text(_) => "\"".to_string(),
-            Kind::Mark(mark) => mark.to_string(),
+        let word = |token: RustToken| match token.kind {
+            RustTokenKind::Name(name) => name,
+            RustTokenKind::Separator => "::".to_string(),
+            RustTokenKind::Text(_) => "\"".to_string(),
+            RustTokenKind::Mark(mark) => mark.to_string(),
         };
         tokens(source).into_iter().map(word).collect::<Vec<_>>().join(" ")
     }

@@ -1,8 +1,8 @@
 //! The programs that build the page. Each is taken from the PATH if it has the right version there. Otherwise it is installed
 //! below target/tools: prebuilt if possible, and else from source.
 
-use crate::run::{Outcome, cargo, run, step};
 use crate::setup::{self, on_path, tool_version};
+use crate::subprocess::{TaskResult, cargo, run, step};
 use crate::{project, versions};
 use std::env;
 use std::ffi::OsString;
@@ -15,25 +15,27 @@ const TRUNK_VERSION: &str = "0.21.14";
 const PROGRAM_FOLDERS: [&str; 3] = ["bin", "Library/bin", "node_modules/.bin"];
 
 #[derive(Clone, Copy, Debug)]
-pub enum Tool {
+pub enum BuildTool {
     Trunk,
     WasmBindgen,
     WasmOpt,
 }
 
-impl Tool {
+impl BuildTool {
     /// Finds or installs the program, and returns its path.
-    pub fn provide(self) -> Outcome<PathBuf> {
+    pub fn provide(self) -> TaskResult<PathBuf> {
         let (name, version, sources): (_, _, &[_]) = match self {
-            Tool::Trunk => {
+            BuildTool::Trunk => {
                 ("trunk", TRUNK_VERSION.into(), &[Conda("trunk"), Binstall("trunk"), TRUNK_SOURCE])
             }
-            Tool::WasmBindgen => (
+            BuildTool::WasmBindgen => (
                 "wasm-bindgen",
                 versions::read()?.wasm_bindgen,
                 &[Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
             ),
-            Tool::WasmOpt => ("wasm-opt", versions::read()?.wasm_opt, &[Conda("binaryen"), Npm("binaryen")]),
+            BuildTool::WasmOpt => {
+                ("wasm-opt", versions::read()?.wasm_opt, &[Conda("binaryen"), Npm("binaryen")])
+            }
         };
         let folder = project::tools().join(format!("{name}-{version}"));
 
@@ -56,7 +58,7 @@ impl Tool {
 }
 
 /// The PATH with these tools on it.
-pub fn extend_path(tools: &[Tool]) -> Outcome<OsString> {
+pub fn extend_path(tools: &[BuildTool]) -> TaskResult<OsString> {
     let mut folders: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
     for tool in tools {
         let mut folder = tool.provide()?;
@@ -108,7 +110,7 @@ impl ToolSource {
         }
     }
 
-    fn install(&self, version: &str, folder: &Path) -> Outcome {
+    fn install(&self, version: &str, folder: &Path) -> TaskResult {
         match self {
             Conda(package) => setup::from_conda(folder, &[&format!("{package}={version}")]),
             Npm(package) => setup::from_npm(folder, package, version),
@@ -125,7 +127,7 @@ impl ToolSource {
 }
 
 /// Compiles a tool quickly: unoptimised, and without the default features, which are for encrypted connections.
-fn compile(package: &str, flags: &[&str], folder: &Path) -> Outcome {
+fn compile(package: &str, flags: &[&str], folder: &Path) -> TaskResult {
     run(cargo()
         .args(["install", "--quiet", "--no-default-features", package])
         .args(flags)

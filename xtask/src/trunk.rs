@@ -1,15 +1,15 @@
 //! The commands that build the site. Trunk does the building, as `Trunk.toml` and `index.html` describe.
 
-use crate::options::Options;
-use crate::run::{Outcome, command, exec, run, step};
-use crate::tools::{self, Tool};
+use crate::options::TaskArguments;
+use crate::subprocess::{TaskResult, command, exec, run, step};
+use crate::tools::{self, BuildTool};
 use crate::{catalogue, project, setup};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
 
 /// `cargo xtask serve`: serves the page, and rebuilds it when a source changes.
-pub fn serve(options: &Options) -> Outcome {
+pub fn serve(options: &TaskArguments) -> TaskResult {
     let port = options.value("--port").unwrap_or("8080");
     check_port(port)?;
     let mut trunk = prepare("serve", options.has("--release"))?;
@@ -18,13 +18,13 @@ pub fn serve(options: &Options) -> Outcome {
 }
 
 /// `cargo xtask dist`: builds the site to publish, and prints its sizes.
-pub fn dist(options: &Options) -> Outcome {
+pub fn dist(options: &TaskArguments) -> TaskResult {
     build_release(options.value("--public-url"))?;
     print_sizes()
 }
 
 /// `cargo xtask weigh`: the sizes of the files in dist/.
-pub fn print_sizes() -> Outcome {
+pub fn print_sizes() -> TaskResult {
     if !project::root().join("dist").is_dir() {
         return Err("there is no page in dist/ to weigh: `cargo xtask dist` builds it.".into());
     }
@@ -33,7 +33,7 @@ pub fn print_sizes() -> Outcome {
 }
 
 /// `cargo xtask scripts`, Trunk's hook before a build: makes the files below target/ that index.html names.
-pub fn prepare_assets() -> Outcome {
+pub fn prepare_assets() -> TaskResult {
     setup::wasm_target()?;
     setup::node_modules(".")?;
     run(command("node").args(["static/write/build.mjs", "target/write"]))?;
@@ -46,7 +46,7 @@ pub fn prepare_assets() -> Outcome {
 }
 
 /// Builds dist/ and returns its path. Without `public_url`, all paths are relative, so the folder works anywhere.
-pub fn build_release(public_url: Option<&str>) -> Outcome<PathBuf> {
+pub fn build_release(public_url: Option<&str>) -> TaskResult<PathBuf> {
     let mut trunk = prepare("build", true)?;
     if let Some(url) = public_url {
         trunk.args(["--public-url", url]);
@@ -56,21 +56,21 @@ pub fn build_release(public_url: Option<&str>) -> Outcome<PathBuf> {
 }
 
 /// Builds the development page and returns its folder.
-pub fn build_development() -> Outcome<PathBuf> {
+pub fn build_development() -> TaskResult<PathBuf> {
     let folder = project::root().join("target/site");
     run(prepare("build", false)?.arg("--dist").arg(&folder))?;
     Ok(folder)
 }
 
 /// Creates a Trunk command with its tools on the PATH, so that Trunk downloads none.
-fn prepare(verb: &str, is_release: bool) -> Outcome<Command> {
+fn prepare(verb: &str, is_release: bool) -> TaskResult<Command> {
     setup::node()?;
-    let mut needed = vec![Tool::WasmBindgen];
+    let mut needed = vec![BuildTool::WasmBindgen];
     if is_release {
-        needed.push(Tool::WasmOpt);
+        needed.push(BuildTool::WasmOpt);
     }
 
-    let mut trunk = command(Tool::Trunk.provide()?);
+    let mut trunk = command(BuildTool::Trunk.provide()?);
     trunk.args([verb, "--skip-version-check"]).args(is_release.then_some("--release"));
     trunk.env("PATH", tools::extend_path(&needed)?);
     // Trunk accepts only `true` and `false` for `NO_COLOR`, whose usual value is 1.
@@ -81,7 +81,7 @@ fn prepare(verb: &str, is_release: bool) -> Outcome<Command> {
 }
 
 /// Checks that the port is free, which Trunk would notice only after minutes of building.
-fn check_port(text: &str) -> Outcome {
+fn check_port(text: &str) -> TaskResult {
     let port = text.parse().ok().filter(|port: &u16| *port > 0);
     let port = port.ok_or_else(|| format!("`{text}` is no port: give a number from 1 to 65535."))?;
     match TcpListener::bind(("127.0.0.1", port)) {

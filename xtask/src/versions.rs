@@ -3,11 +3,11 @@
 //! The crate and its command-line tool share a private format, so their versions must match exactly.
 //! Otherwise Trunk would download another one, or fail with an obscure error.
 
-use crate::{project, run::Outcome};
+use crate::{project, subprocess::TaskResult};
 
 /// The pinned versions of the WebAssembly tools.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Versions {
+pub struct WasmToolVersions {
     /// The version of both the wasm-bindgen crate and its command-line tool.
     pub wasm_bindgen: String,
     /// The version of Binaryen's `wasm-opt`, as a bare number.
@@ -15,12 +15,12 @@ pub struct Versions {
 }
 
 /// Reads the versions from the files, or says which two disagree.
-pub fn read() -> Outcome<Versions> {
+pub fn read() -> TaskResult<WasmToolVersions> {
     agree(&project::read("Cargo.toml")?, &project::read("Cargo.lock")?, &project::read("Trunk.toml")?)
 }
 
 /// The versions in the texts of Cargo.toml, Cargo.lock and Trunk.toml.
-fn agree(manifest: &str, lock: &str, trunk: &str) -> Outcome<Versions> {
+fn agree(manifest: &str, lock: &str, trunk: &str) -> TaskResult<WasmToolVersions> {
     let locked = locked(lock, "wasm-bindgen").ok_or("Cargo.lock does not name wasm-bindgen.")?;
     let pinned = pinned(manifest, "wasm-bindgen")
         .ok_or("Cargo.toml must pin wasm-bindgen, as in `wasm-bindgen = { version = \"=0.2.130\" }`.")?;
@@ -35,7 +35,7 @@ fn agree(manifest: &str, lock: &str, trunk: &str) -> Outcome<Versions> {
             ));
         }
     }
-    Ok(Versions { wasm_bindgen: locked.to_string(), wasm_opt: wasm_opt.to_string() })
+    Ok(WasmToolVersions { wasm_bindgen: locked.to_string(), wasm_opt: wasm_opt.to_string() })
 }
 
 /// The version of a package in a Cargo.lock.

@@ -12,7 +12,7 @@ mod map;
 /// Sorts stably with a comparison function.
 #[doc(hidden)]
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
-    let exchanges = exchanges(items.len(), &|one, other| compare(&items[one], &items[other]));
+    let exchanges = sorting_swaps(items.len(), &|one, other| compare(&items[one], &items[other]));
     for (place, other) in exchanges.into_iter().enumerate() {
         items.swap(place, other);
     }
@@ -33,7 +33,7 @@ pub fn sort<T: Ord>(items: &mut [T]) {
 /// Collects items by inserting them one by one. `collect` into a B-tree would compile another sort for each
 /// item type.
 #[doc(hidden)]
-pub fn gathered<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -> C {
+pub fn collect_by_insertion<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -> C {
     let mut collection = C::default();
     collection.extend(items);
     collection
@@ -41,7 +41,7 @@ pub fn gathered<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -
 
 /// Returns the swaps that sort `count` items: position `i` is swapped with the result's element `i`, in
 /// ascending order of `i`.
-fn exchanges(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+fn sorting_swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut from: Vec<usize> = (0..count).collect();
     from.sort_by(|one, other| compare(*one, *other));
     for place in 0..count {

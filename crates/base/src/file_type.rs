@@ -1,8 +1,11 @@
 //! Detects a text file's type from its contents, to choose a reader or to tell the user what they opened by
 //! mistake.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::compat::file_type::*;
 
 /// The number of leading bytes that detection examines.
 const HEAD: usize = 8192;
@@ -11,7 +14,7 @@ const LINES: usize = 200;
 
 /// The type of a file, as detected from its beginning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum FileType {
     /// An empty file, or only white space.
     Empty,
     /// A run: a document or a recording, of any version.
@@ -58,55 +61,55 @@ pub enum Kind {
     Text,
 }
 
-impl fmt::Display for Kind {
+impl fmt::Display for FileType {
     /// Writes the type's name as used in error messages.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         say!("error-kind", kind = format!("{self:?}")).fmt(f)
     }
 }
 
-impl Kind {
+impl FileType {
     /// Returns advice for a user who opened a file of this type as a run.
     #[must_use]
-    pub fn instead_of_a_run(self) -> Said {
+    pub fn instead_of_a_run(self) -> LocalizedText {
         say!("error-instead-of-run", kind = format!("{self:?}"))
     }
 
     /// Returns advice for a user who opened a file of this type as a client history.
     #[must_use]
-    pub fn instead_of_a_history(self) -> Said {
+    pub fn instead_of_a_history(self) -> LocalizedText {
         say!("error-instead-of-history", kind = format!("{self:?}"))
     }
 }
 
 /// Detects the type of a file from the beginning of its text.
 #[must_use]
-pub fn recognise(text: &str) -> Kind {
+pub fn recognise(text: &str) -> FileType {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let head = &text[..text.floor_char_boundary(HEAD)];
     let lines = || head.lines().take(LINES);
 
     if text.is_empty() {
-        return Kind::Empty;
+        return FileType::Empty;
     }
     // Browsers decode binary data to NULs and replacement characters.
     if head.contains(['\0', char::REPLACEMENT_CHARACTER]) {
-        return Kind::Binary;
+        return FileType::Binary;
     }
 
     if [":invoke", ":process"].iter().any(|word| head.contains(word)) {
-        return Kind::Jepsen;
+        return FileType::Jepsen;
     }
     if head.starts_with("OVSDB CLUSTER ") {
-        return Kind::Ovsdb;
+        return FileType::Ovsdb;
     }
     if head.contains("TLC2 Version")
         || lines().any(|line| line.trim_start_matches("State ").starts_with("1: <"))
     {
-        return Kind::Tlc;
+        return FileType::Tlc;
     }
     if lines().any(|line| level(line).is_some_and(|level| NATS.contains(&level))) {
-        return Kind::Nats;
+        return FileType::Nats;
     }
 
     // A leading bracket alone does not mean JSON, since many logs begin with one.
@@ -115,40 +118,42 @@ pub fn recognise(text: &str) -> Kind {
         return json(head);
     }
     if head.starts_with('<') && head.contains("<title>Porcupine") {
-        return Kind::Porcupine;
+        return FileType::Porcupine;
     }
 
     let words = lines().next().is_some_and(|line| line.starts_with("Wavetank: ") && line.contains(" seed "));
     match words {
-        true => Kind::Words,
+        true => FileType::Words,
         false if lines().any(|line| level(line).is_some_and(|level| HASHICORP.contains(&level))) => {
-            Kind::Hashicorp
+            FileType::Hashicorp
         }
-        false if head.starts_with("(?<") || lines().any(has_a_clock) => Kind::Shiviz,
-        false => Kind::Text,
+        false if head.starts_with("(?<") || lines().any(has_a_clock) => FileType::Shiviz,
+        false => FileType::Text,
     }
 }
 
 /// Classifies a text that begins like JSON. It may be truncated, or have one value per line.
-fn json(head: &str) -> Kind {
+fn json(head: &str) -> FileType {
     let has = |names: &[&str]| names.iter().all(|name| head.contains(&format!("\"{name}\"")));
     match format(head) {
-        Some("wavetank-trace") => Kind::Trace,
-        Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => Kind::Hunt,
-        Some("wavetank-reach") => Kind::Way,
-        _ if has(&["event", "nid"]) => Kind::EtcdTrace,
+        Some("wavetank-trace") => FileType::Trace,
+        Some("wavetank-fuzz" | "wavetank-shard" | "wavetank-merge") => FileType::Hunt,
+        Some("wavetank-reach") => FileType::Way,
+        _ if has(&["event", "nid"]) => FileType::EtcdTrace,
         _ if has(&["level", "caller", "msg"]) && (head.contains("etcd") || head.contains("raft")) => {
-            Kind::EtcdLog
+            FileType::EtcdLog
         }
-        _ if has(&["@level", "@message"]) => Kind::Hashicorp,
-        _ if has(&["quorum_needed", "pindex"]) => Kind::NatsStatus,
-        _ if has(&["action", "state"]) && TLC.iter().any(|begin| head.starts_with(begin)) => Kind::TlcJson,
-        _ if has(&["vars", "states"]) => Kind::Itf,
-        _ if has(&["process", "type", "f"]) => Kind::Jepsen,
-        _ if has(&["ClientId", "Input", "Call"]) => Kind::Porcupine,
-        _ if has(&["client", "op", "call"]) => Kind::History,
-        _ if head.starts_with('{') && (has(&["wavetank"]) || has(&["format", "semantics"])) => Kind::Run,
-        _ => Kind::Json,
+        _ if has(&["@level", "@message"]) => FileType::Hashicorp,
+        _ if has(&["quorum_needed", "pindex"]) => FileType::NatsStatus,
+        _ if has(&["action", "state"]) && TLC.iter().any(|begin| head.starts_with(begin)) => {
+            FileType::TlcJson
+        }
+        _ if has(&["vars", "states"]) => FileType::Itf,
+        _ if has(&["process", "type", "f"]) => FileType::Jepsen,
+        _ if has(&["ClientId", "Input", "Call"]) => FileType::Porcupine,
+        _ if has(&["client", "op", "call"]) => FileType::History,
+        _ if head.starts_with('{') && (has(&["wavetank"]) || has(&["format", "semantics"])) => FileType::Run,
+        _ => FileType::Json,
     }
 }
 
@@ -190,51 +195,54 @@ fn has_a_clock(line: &str) -> bool {
 mod tests {
     use super::*;
 
-    const TABLE: &[(&str, Kind)] = &[
-        ("", Kind::Empty),
-        (" \n\t", Kind::Empty),
-        ("{\"wavetank\":1,\"branches\":[", Kind::Run),
-        ("\u{feff}{\n  \"format\": 9,\n  \"semantics\": 7, \"setup\":", Kind::Run),
-        ("{\"format\":\"wavetank-trace\",\"version\":1,\"sem", Kind::Trace),
-        ("{ \"format\" : \"wavetank-fuzz\"}", Kind::Hunt),
-        ("{\"format\":\"wavetank-reach\"}", Kind::Way),
-        ("Wavetank: 3 servers, seed 4, from the start to 600 ms.\n\n", Kind::Words),
-        ("[{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}]", Kind::History),
-        ("{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}\n", Kind::History),
-        ("{:process 0, :type :invoke, :f :write, :value 1}", Kind::Jepsen),
-        ("[{:type :invoke :f :read :value nil :process 2}\n", Kind::Jepsen),
-        ("INFO  jepsen.util - 0\t:invoke\t:write\t3\n", Kind::Jepsen),
-        ("[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}]", Kind::Jepsen),
-        ("[{\"ClientId\":0,\"Input\":{\"Op\":0},\"Call\":1,\"Output\":", Kind::Porcupine),
-        ("<!doctype html>\n<html lang=\"en\">\n<head><title>Porcupine</title>\n", Kind::Porcupine),
-        ("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nS2 {\"S2\":1}\n", Kind::Shiviz),
-        ("chord-1 {\"chord-1\":1}\nInitialization Complete\n", Kind::Shiviz),
-        ("Initialization Complete\nchord-1 {\"chord-1\":1}\n", Kind::Shiviz),
-        ("chord-1 {\"chord-1\":1} Initialization Complete\n", Kind::Shiviz),
+    const TABLE: &[(&str, FileType)] = &[
+        ("", FileType::Empty),
+        (" \n\t", FileType::Empty),
+        ("{\"wavetank\":1,\"branches\":[", FileType::Run),
+        ("\u{feff}{\n  \"format\": 9,\n  \"semantics\": 7, \"setup\":", FileType::Run),
+        ("{\"format\":\"wavetank-trace\",\"version\":1,\"sem", FileType::Trace),
+        ("{ \"format\" : \"wavetank-fuzz\"}", FileType::Hunt),
+        ("{\"format\":\"wavetank-reach\"}", FileType::Way),
+        ("Wavetank: 3 servers, seed 4, from the start to 600 ms.\n\n", FileType::Words),
+        ("[{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}]", FileType::History),
+        ("{\"client\":1,\"key\":\"x\",\"op\":\"get\",\"call\":0,\"ret\":null}\n", FileType::History),
+        ("{:process 0, :type :invoke, :f :write, :value 1}", FileType::Jepsen),
+        ("[{:type :invoke :f :read :value nil :process 2}\n", FileType::Jepsen),
+        ("INFO  jepsen.util - 0\t:invoke\t:write\t3\n", FileType::Jepsen),
+        ("[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}]", FileType::Jepsen),
+        ("[{\"ClientId\":0,\"Input\":{\"Op\":0},\"Call\":1,\"Output\":", FileType::Porcupine),
+        ("<!doctype html>\n<html lang=\"en\">\n<head><title>Porcupine</title>\n", FileType::Porcupine),
+        ("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nS2 {\"S2\":1}\n", FileType::Shiviz),
+        ("chord-1 {\"chord-1\":1}\nInitialization Complete\n", FileType::Shiviz),
+        ("Initialization Complete\nchord-1 {\"chord-1\":1}\n", FileType::Shiviz),
+        ("chord-1 {\"chord-1\":1} Initialization Complete\n", FileType::Shiviz),
         (
             "{\"tag\":\"trace\",\"event\":{\"name\":\"InitState\",\"nid\":\"1\",\"state\":{}}}",
-            Kind::EtcdTrace,
+            FileType::EtcdTrace,
         ),
-        ("OVSDB CLUSTER 455 11c1f0", Kind::Ovsdb),
-        ("[7] 2026/12/18 18:48:03.496114 [INF] Starting nats-server\n", Kind::Nats),
-        ("2026-12-18T18:48:03.496Z [INFO]  agent: raft: initial configuration: index=0\n", Kind::Hashicorp),
-        ("{\"@level\":\"info\",\"@message\":\"entering follower state\"}", Kind::Hashicorp),
+        ("OVSDB CLUSTER 455 11c1f0", FileType::Ovsdb),
+        ("[7] 2026/12/18 18:48:03.496114 [INF] Starting nats-server\n", FileType::Nats),
+        (
+            "2026-12-18T18:48:03.496Z [INFO]  agent: raft: initial configuration: index=0\n",
+            FileType::Hashicorp,
+        ),
+        ("{\"@level\":\"info\",\"@message\":\"entering follower state\"}", FileType::Hashicorp),
         (
             "{\"level\":\"info\",\"ts\":\"2026-12-18T18:45:24.736Z\",\"caller\":\"embed/etcd.go:117\",\"msg\":\"configuring\"}",
-            Kind::EtcdLog,
+            FileType::EtcdLog,
         ),
-        ("TLC2 Version 2.15 of Day Month 20??\nStarting...", Kind::Tlc),
-        ("State 1: <Initial predicate>\n/\\ log = <<>>", Kind::Tlc),
-        ("{\"$SYS\":{\"_meta_\":{\"id\":\"x\",\"quorum_needed\":2,\"pindex\":4", Kind::NatsStatus),
-        ("{\"counterexample\":{\"action\":[[[1,{\"state\":{\"s1\":\"Follower\"}", Kind::TlcJson),
-        ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", Kind::Itf),
-        ("{\"name\":\"x\",\"version\":\"1.0.0\"}", Kind::Json),
-        ("[]", Kind::Json),
-        ("[2026-03-09 09:00:01,004] INFO started", Kind::Text),
-        ("[main] starts\nmain {\"main\":1}\n", Kind::Shiviz),
-        ("PNG\u{fffd}\0\u{1}", Kind::Binary),
-        ("Dear reader,\n", Kind::Text),
-        ("<html>", Kind::Text),
+        ("TLC2 Version 2.15 of Day Month 20??\nStarting...", FileType::Tlc),
+        ("State 1: <Initial predicate>\n/\\ log = <<>>", FileType::Tlc),
+        ("{\"$SYS\":{\"_meta_\":{\"id\":\"x\",\"quorum_needed\":2,\"pindex\":4", FileType::NatsStatus),
+        ("{\"counterexample\":{\"action\":[[[1,{\"state\":{\"s1\":\"Follower\"}", FileType::TlcJson),
+        ("{\"#meta\":{\"format\":\"ITF\"},\"vars\":[\"log\"],\"states\":[]}", FileType::Itf),
+        ("{\"name\":\"x\",\"version\":\"1.0.0\"}", FileType::Json),
+        ("[]", FileType::Json),
+        ("[2026-03-09 09:00:01,004] INFO started", FileType::Text),
+        ("[main] starts\nmain {\"main\":1}\n", FileType::Shiviz),
+        ("PNG\u{fffd}\0\u{1}", FileType::Binary),
+        ("Dear reader,\n", FileType::Text),
+        ("<html>", FileType::Text),
     ];
 
     #[test]
@@ -243,7 +251,7 @@ mod tests {
             assert_eq!(recognise(text), *kind, "{text}");
             // A long tail must not matter, even if the head ends within a multi-byte character.
             assert_eq!(
-                recognise(&format!("{text}{}", "é".repeat(2 * HEAD * usize::from(*kind != Kind::Empty)))),
+                recognise(&format!("{text}{}", "é".repeat(2 * HEAD * usize::from(*kind != FileType::Empty)))),
                 *kind
             );
         }
@@ -256,7 +264,8 @@ mod tests {
                 // A truncated file may fall back to a generic type, but is never taken for another system's.
                 let cut = recognise(&text[..place]);
                 assert!(
-                    cut == *kind || matches!(cut, Kind::Empty | Kind::Json | Kind::Text | Kind::Run),
+                    cut == *kind
+                        || matches!(cut, FileType::Empty | FileType::Json | FileType::Text | FileType::Run),
                     "{cut:?}"
                 );
             }

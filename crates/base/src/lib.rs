@@ -2,15 +2,16 @@
 //! messages ([`i18n`]), and [`file_type`] detection.
 //!
 //! ```
-//! use wavetank_base::i18n::{self, Said};
+//! use wavetank_base::i18n::{self, LocalizedText};
 //!
 //! i18n::add("greeting = Hello, { $names }!");
-//! let mut greeting = Said::new("greeting");
+//! let mut greeting = LocalizedText::new("greeting");
 //! greeting.set("names", i18n::all(["S1", "S2", "S3"]));
 //! assert_eq!(greeting.to_string(), "Hello, S1, S2 and S3!");
 //! ```
 
 pub mod collections;
+mod compat;
 pub mod file_type;
 pub mod i18n;
 #[doc(hidden)]

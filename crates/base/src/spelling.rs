@@ -1,6 +1,6 @@
 //! Helpers for error messages: spelling suggestions, and safe quoting of the user's input.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use std::borrow::Cow;
 
 /// Words with more characters get no suggestion.
@@ -56,37 +56,37 @@ pub fn printable(text: &str) -> Cow<'_, str> {
 
 /// Why a JSON text could not be parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unread {
+pub struct JsonParseError {
     /// The parser's message.
     why: String,
     /// Whether the text ends too early, rather than being malformed.
-    damaged: bool,
+    is_truncated: bool,
 }
 
-impl Unread {
+impl JsonParseError {
     /// Creates the error for a complete text that lacks something required.
     #[must_use]
-    pub fn lacks(what: Said) -> Unread {
-        Unread { why: what.into(), damaged: false }
+    pub fn lacks(what: LocalizedText) -> JsonParseError {
+        JsonParseError { why: what.into(), is_truncated: false }
     }
 
     /// Returns the message for the user. `what` is the expected content: `run` or `recording`.
     #[must_use]
-    pub fn told(&self, what: &str) -> Said {
+    pub fn message(&self, what: &str) -> LocalizedText {
         let why = self.why.as_str();
-        if self.damaged { say!("error-cut-off", what, why) } else { say!("error-not-valid", what, why) }
+        if self.is_truncated { say!("error-cut-off", what, why) } else { say!("error-not-valid", what, why) }
     }
 }
 
-impl From<&serde_json::Error> for Unread {
-    fn from(why: &serde_json::Error) -> Unread {
-        Unread { why: parsers_words(why), damaged: why.is_eof() }
+impl From<&serde_json::Error> for JsonParseError {
+    fn from(why: &serde_json::Error) -> JsonParseError {
+        JsonParseError { why: parser_message(why), is_truncated: why.is_eof() }
     }
 }
 
 /// Returns `serde_json`'s message without the names of Rust types, which mean nothing to users.
 #[must_use]
-pub fn parsers_words(why: &serde_json::Error) -> String {
+pub fn parser_message(why: &serde_json::Error) -> String {
     let why = why.to_string();
     let plain = match why.rsplit_once("expected struct ") {
         Some((found, expected)) => {

@@ -2,15 +2,16 @@
 //! [`layout`] of diagrams. Nothing here changes a run.
 //!
 //! ```
-//! use wavetank_explain::explain::{Scene, sentence};
+//! use wavetank_explain::explain::{TraceContext, sentence};
 //! use wavetank_sim::{sim::Setup, timeline::Run};
 //!
 //! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
 //! run.run_until(1_000_000);
-//! let mut story = run.events().iter().map(|event| sentence(event, Scene::of(&run)).to_string());
+//! let mut story = run.events().iter().map(|event| sentence(event, TraceContext::of(&run)).to_string());
 //! assert!(story.any(|line| line.contains("leader")));
 //! ```
 
+mod compat;
 pub mod explain;
 pub mod layout;
 pub mod questions;

@@ -11,7 +11,7 @@ pub(super) fn write(table: &[Vec<String>]) -> String {
 }
 
 /// Prefixes an apostrophe to a text that a spreadsheet would run as a formula.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn escape_formula(text: &str) -> String {
     let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
     if formula { format!("'{text}") } else { text.to_owned() }
 }

@@ -1,28 +1,28 @@
 //! Grading for the npm package's program. It is no part of the package's interface.
 
-use super::{Class, ClassFile, workbook};
+use super::{ClassFile, ClassGrades, workbook};
 use crate::i18n::say;
 use crate::import;
 use crate::learn::lesson::TEXT_MAX;
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
-use wavetank_js::bridge::{Answer, plain};
+use wavetank_js::bridge::{JsResult, plain};
 
 /// A class that is being graded. Its methods throw a text when they fail.
 #[wasm_bindgen]
-pub struct Grader(Class);
+pub struct Grader(ClassGrades);
 
 #[wasm_bindgen]
 impl Grader {
-    /// See [`Class::new`] and [`Class::set_address`].
+    /// See [`ClassGrades::new`] and [`ClassGrades::set_address`].
     #[wasm_bindgen(constructor)]
     pub fn new(file: &str, lesson: &[u8], address: Option<String>) -> Result<Grader, String> {
-        let mut class = Class::new(file, &import::text(lesson, TEXT_MAX)?)?;
+        let mut class = ClassGrades::new(file, &import::text(lesson, TEXT_MAX)?)?;
         address.iter().for_each(|address| class.set_address(address));
         Ok(Grader(class))
     }
 
-    /// See [`Class::add_files`]. `files` is JSON. `read` returns a file's bytes, or else why it can't be read.
+    /// See [`ClassGrades::add_files`]. `files` is JSON. `read` returns a file's bytes, or else why it can't be read.
     #[wasm_bindgen(js_name = addFiles)]
     pub fn add_files(&mut self, files: &str, read: &Function) -> Result<(), String> {
         let files: Vec<ClassFile> = serde_json::from_str(files).map_err(|why| why.to_string())?;
@@ -36,8 +36,8 @@ impl Grader {
         Ok(self.0.add_files(&files, &read, &|_| ())?)
     }
 
-    /// See [`Class::report`].
-    pub fn report(&self, format: &str, lesson: &str) -> Answer {
+    /// See [`ClassGrades::report`].
+    pub fn report(&self, format: &str, lesson: &str) -> JsResult {
         let format = serde_json::from_value(format.into()).map_err(|why| format!("--format: {why}."))?;
         plain(&self.0.report(format, lesson))
     }

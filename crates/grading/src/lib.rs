@@ -1,49 +1,49 @@
 //! Grades a whole class: files, folders and archives in, a row for each file out. The page, the command line and the npm package share it.
 
-mod address;
-mod archive;
 mod class_file;
 mod csv;
 mod gradebook;
-mod identity;
 #[cfg(feature = "npm")]
 mod js;
-mod platform;
+mod learning_platform;
+mod lesson_address;
+mod lesson_matching;
 mod report;
+mod submission_walker;
 #[cfg(feature = "servers")]
-pub mod servers;
+pub mod submitted_servers;
 mod table;
-mod walk;
 mod workbook;
+mod zip_reader;
 
-pub use archive::{ARCHIVE_MAX, is_zip};
 pub use class_file::ClassFile;
-pub use gradebook::{Gradebook, Mark};
-pub use platform::Platform;
-pub use report::{Report, ReportFormat};
+pub use gradebook::{FileMark, GradebookCsv};
+pub use learning_platform::LearningPlatform;
+pub use report::{GradeReport, GradeReportFormat};
+pub use submission_walker::FILES_MAX;
 pub use table::SUMMARY_COLUMNS;
-pub use walk::FILES_MAX;
 pub use workbook::workbook;
+pub use zip_reader::{ARCHIVE_MAX, is_zip};
 
-use crate::i18n::{Said, all, say};
-use crate::learn::grade::{Assignment, Grade, Item, Outcome};
+use crate::i18n::{LocalizedText, all, say};
+use crate::learn::grade::{AssignmentGrader, QuestionStatistics, StudentGrade, TaskOutcome};
 use crate::learn::lesson::parse_presented;
-use crate::learn::record::{RECORD_MAX, Seal};
-use crate::learn::saved::Saved;
-use address::Address;
-use identity::{FoundWork, Identity};
-use walk::{Totals, Walk};
+use crate::learn::progress::{FileIntegrity, RECORD_MAX};
+use crate::learn::stored_progress::StoredProgress;
+use lesson_address::NormalisedLessonPath;
+use lesson_matching::{LessonMatcher, MatchedProgress};
+use submission_walker::{SubmissionWalker, UnpackTotals};
 use wavetank_base::{collections, i18n};
 use wavetank_formats::import;
 use wavetank_learn::learn;
 
-/// The maximum length of [`Class::addresses`].
+/// The maximum length of [`ClassGrades::addresses`].
 const ADDRESSES_MAX: usize = 100;
 
 /// The result of grading one file.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Row {
+pub struct GradedFile {
     /// The file's path, without the extension `.json`.
     pub file: String,
     /// The file's whole path, which may hold the student's ID on a platform.
@@ -51,12 +51,12 @@ pub struct Row {
     /// The name or ID that the student has typed.
     pub student: String,
     /// The grade, if the file has work on this lesson.
-    pub grade: Option<Grade>,
+    pub grade: Option<StudentGrade>,
     /// Why the file has no grade, or other notes for the teacher.
     pub notes: Vec<String>,
     /// Whether the file is unrelated, such as a PDF: neither its content nor its extension suggests saved
     /// progress.
-    pub is_stray: bool,
+    pub is_unrelated: bool,
     /// Whether the work matched the lesson only by its file name.
     is_by_name: bool,
 }
@@ -64,37 +64,38 @@ pub struct Row {
 /// A lesson, and the files that have been graded against it.
 #[derive(Debug)]
 #[non_exhaustive]
-pub struct Class {
+pub struct ClassGrades {
     /// The lesson.
-    pub assignment: Assignment,
+    pub assignment: AssignmentGrader,
     /// A row for each file, in the order in which they were added.
-    pub rows: Vec<Row>,
+    pub rows: Vec<GradedFile>,
     /// How many files were left out because an operating system has made them.
     pub system_files: usize,
     /// The lesson's title.
     pub title: String,
     /// Where students have done a lesson with this file's name and these steps.
     pub addresses: Vec<String>,
-    identity: Identity,
-    totals: Totals,
+    identity: LessonMatcher,
+    totals: UnpackTotals,
 }
 
-impl Class {
+impl ClassGrades {
     /// A class without files, for the lesson in the file of that name.
     ///
     /// # Errors
     /// Why nothing can be graded against this lesson.
-    pub fn new(file: &str, text: &str) -> Result<Class, String> {
+    pub fn new(file: &str, text: &str) -> Result<ClassGrades, String> {
         let (lesson, presentation) = parse_presented(text).map_err(|flaws| flaws[0].to_string())?;
         if presentation.is_assignment {
             return Err(say!("grade-students-copy").into());
         }
 
-        let identity = Identity::of(file, text, &lesson, &presentation);
+        let identity = LessonMatcher::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
-        let assignment = Assignment::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
+        let assignment =
+            AssignmentGrader::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
         let (rows, addresses, totals) = Default::default();
-        Ok(Class { assignment, rows, system_files: 0, title, addresses, identity, totals })
+        Ok(ClassGrades { assignment, rows, system_files: 0, title, addresses, identity, totals })
     }
 
     /// Says where students opened the lesson, such as `course/week2/quiz.md`. Work at other addresses then never counts.
@@ -116,18 +117,23 @@ impl Class {
     pub fn add_files(
         &mut self,
         files: &[ClassFile],
-        read: &dyn Fn(usize) -> Result<Vec<u8>, Said>,
+        read: &dyn Fn(usize) -> Result<Vec<u8>, LocalizedText>,
         progress: &dyn Fn(usize),
-    ) -> Result<(), Said> {
+    ) -> Result<(), LocalizedText> {
         let mut rows = Vec::new();
         let mut totals = self.totals;
-        let mut walk = Walk {
+        let mut walk = SubmissionWalker {
             totals: &mut totals,
             take: &mut |path, bytes| {
                 let file = path.name.strip_suffix(".json").unwrap_or(&path.name).into();
                 let lower = path.name.to_lowercase();
                 let is_stray = !lower.ends_with(".json") && !lower.ends_with(".zip");
-                let mut row = Row { file, whole_path: path.whole.clone(), is_stray, ..Row::default() };
+                let mut row = GradedFile {
+                    file,
+                    whole_path: path.whole.clone(),
+                    is_unrelated: is_stray,
+                    ..GradedFile::default()
+                };
                 let graded = bytes.and_then(|bytes| self.grade(&bytes, &mut row));
                 row.notes.extend(graded.err().map(String::from));
                 rows.push(row);
@@ -146,12 +152,12 @@ impl Class {
         result
     }
 
-    /// Returns the mark of each row, for a [`Gradebook`].
+    /// Returns the mark of each row, for a [`GradebookCsv`].
     #[must_use]
-    pub fn marks(&self) -> Vec<Mark> {
+    pub fn marks(&self) -> Vec<FileMark> {
         self.rows
             .iter()
-            .map(|row| Mark {
+            .map(|row| FileMark {
                 file: row.file.clone(),
                 whole_path: row.whole_path.clone(),
                 points: row.grade.as_ref().map(|grade| self.points(grade).0),
@@ -159,30 +165,36 @@ impl Class {
             .collect()
     }
 
-    fn grade(&mut self, bytes: &[u8], row: &mut Row) -> Result<(), Said> {
+    fn grade(&mut self, bytes: &[u8], row: &mut GradedFile) -> Result<(), LocalizedText> {
         let text = import::text(bytes, RECORD_MAX)?;
-        row.is_stray &= !is_progress(&text);
-        let saved = Saved::parse(&text)?;
-        (row.student, row.is_stray) = (saved.student(), false);
+        row.is_unrelated &= !is_progress(&text);
+        let saved = StoredProgress::parse(&text)?;
+        (row.student, row.is_unrelated) = (saved.student(), false);
 
         for address in self.identity.addresses(&saved, &self.assignment) {
-            let is_new = !self.addresses.iter().any(|known| Address::of(known) == Address::of(address));
+            let is_new = !self
+                .addresses
+                .iter()
+                .any(|known| NormalisedLessonPath::of(known) == NormalisedLessonPath::of(address));
             if is_new && self.addresses.len() < ADDRESSES_MAX {
                 self.addresses.push(address.into());
             }
         }
 
-        let FoundWork { progress, doubt, is_by_name } = self.identity.find(&saved, &self.assignment)?;
+        let MatchedProgress { progress, doubt, is_by_name } = self.identity.find(&saved, &self.assignment)?;
         row.is_by_name = is_by_name;
         let grade = self.assignment.grade(&progress);
 
         let edited = match saved.seal(&text) {
-            Seal::Whole => None,
-            Seal::Changed => Some(say!("grade-edited")),
-            Seal::None => Some(say!("grade-no-digest")),
+            FileIntegrity::Whole => None,
+            FileIntegrity::Changed => Some(say!("grade-edited")),
+            FileIntegrity::None => Some(say!("grade-no-digest")),
         };
-        let tasks =
-            self.assignment.tasks().zip(&grade.tasks).filter_map(|(step, outcome)| note(step, outcome));
+        let tasks = self
+            .assignment
+            .tasks()
+            .zip(&grade.tasks)
+            .filter_map(|(step, outcome)| explain_outcome(step, outcome));
         row.notes = doubt.into_iter().chain(edited).chain(tasks).map(String::from).collect();
         row.grade = Some(grade);
         Ok(())
@@ -190,7 +202,7 @@ impl Class {
 
     /// Returns statistics for each question.
     #[must_use]
-    pub fn items(&self) -> Vec<Item> {
+    pub fn question_statistics(&self) -> Vec<QuestionStatistics> {
         self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
     }
 }
@@ -202,14 +214,14 @@ pub fn is_progress(text: &str) -> bool {
 }
 
 /// Explains why the student's run in a step earns no points. `None` if it reached the goal or is missing.
-fn note(step: usize, outcome: &Outcome) -> Option<Said> {
+fn explain_outcome(step: usize, outcome: &TaskOutcome) -> Option<LocalizedText> {
     let (outcome, why) = match outcome {
-        Outcome::Reached | Outcome::Missing => return None,
-        Outcome::Elsewhere => ("elsewhere", ""),
-        Outcome::OtherRules => ("rules", ""),
-        Outcome::OtherTools => ("tools", ""),
-        Outcome::NotReached => ("missed", ""),
-        Outcome::Broken { why } => ("broken", why.as_str()),
+        TaskOutcome::Reached | TaskOutcome::Missing => return None,
+        TaskOutcome::Elsewhere => ("elsewhere", ""),
+        TaskOutcome::OtherRules => ("rules", ""),
+        TaskOutcome::OtherTools => ("tools", ""),
+        TaskOutcome::NotReached => ("missed", ""),
+        TaskOutcome::Broken { why } => ("broken", why.as_str()),
     };
     Some(say!("grade-outcome", step = step + 1, outcome, why))
 }

@@ -1,8 +1,8 @@
 //! Formats the grades of a class for the command line and the npm package's program.
 
-use super::csv::{self, plain};
-use super::{Class, Gradebook, Platform, Row};
-use crate::learn::grade::{Grade, Item, Outcome};
+use super::csv::{self, escape_formula};
+use super::{ClassGrades, GradebookCsv, GradedFile, LearningPlatform};
+use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskOutcome};
 use serde::Serialize;
 use std::fmt::Write as _;
 
@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
-pub enum ReportFormat {
+pub enum GradeReportFormat {
     /// A table for people, with statistics for each question
     Table,
     /// One line per file, for programs
@@ -27,7 +27,7 @@ pub enum ReportFormat {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct Report {
+pub struct GradeReport {
     /// For standard output; `None` if no file was meant as progress.
     pub text: Option<String>,
     /// Messages for standard error, such as files that `text` does not list.
@@ -36,21 +36,22 @@ pub struct Report {
     pub is_complete: bool,
 }
 
-impl Class {
+impl ClassGrades {
     /// Formats the grades. `lesson` is the assignment's name in JSON output.
     #[must_use]
-    pub fn report(&self, format: ReportFormat, lesson: &str) -> Report {
-        let (strays, rows): (Vec<&Row>, Vec<&Row>) = self.rows.iter().partition(|row| row.is_stray);
+    pub fn report(&self, format: GradeReportFormat, lesson: &str) -> GradeReport {
+        let (strays, rows): (Vec<&GradedFile>, Vec<&GradedFile>) =
+            self.rows.iter().partition(|row| row.is_unrelated);
         let mut is_complete = rows.iter().all(|row| row.grade.is_some());
         // CSV and JSON omit unrelated files, and gradebooks omit all notes, so those become warnings.
         let unlisted = match format {
-            ReportFormat::Table if !rows.is_empty() => Vec::new(),
-            ReportFormat::Canvas | ReportFormat::Moodle => {
+            GradeReportFormat::Table if !rows.is_empty() => Vec::new(),
+            GradeReportFormat::Canvas | GradeReportFormat::Moodle => {
                 self.rows.iter().filter(|row| !row.notes.is_empty()).collect()
             }
             _ => strays,
         };
-        let warning = |row: &&Row| {
+        let warning = |row: &&GradedFile| {
             format!(
                 "{}: {}{}",
                 row.file,
@@ -62,28 +63,28 @@ impl Class {
             self.warnings().into_iter().chain(unlisted.iter().map(warning)).collect();
 
         let mut for_platform = |platform| {
-            let Gradebook { csv, left_out, .. } = self.gradebook(platform);
+            let GradebookCsv { csv, left_out, .. } = self.gradebook(platform);
             is_complete &= left_out.is_empty();
             warnings.extend(left_out.into_iter().map(String::from));
             csv
         };
 
         let text = (!rows.is_empty()).then(|| match format {
-            ReportFormat::Table => table(self),
-            ReportFormat::Csv => comma_separated(self, &rows),
-            ReportFormat::Json => json(self, lesson, &rows),
-            ReportFormat::Canvas => for_platform(Platform::Canvas),
-            ReportFormat::Moodle => for_platform(Platform::Moodle),
+            GradeReportFormat::Table => format_table(self),
+            GradeReportFormat::Csv => format_csv(self, &rows),
+            GradeReportFormat::Json => format_json(self, lesson, &rows),
+            GradeReportFormat::Canvas => for_platform(LearningPlatform::Canvas),
+            GradeReportFormat::Moodle => for_platform(LearningPlatform::Moodle),
         });
-        Report { text, warnings, is_complete }
+        GradeReport { text, warnings, is_complete }
     }
 
-    fn gradebook(&self, platform: Platform) -> Gradebook {
-        Gradebook::new(platform, &self.title, self.most_points(), &self.marks())
+    fn gradebook(&self, platform: LearningPlatform) -> GradebookCsv {
+        GradebookCsv::new(platform, &self.title, self.most_points(), &self.marks())
     }
 }
 
-fn has_points(class: &Class) -> bool {
+fn has_points(class: &ClassGrades) -> bool {
     class
         .assignment
         .presentation()
@@ -93,8 +94,8 @@ fn has_points(class: &Class) -> bool {
 }
 
 /// Aligns the columns itself, because the reason why a file has no grade spans several of them.
-fn table(class: &Class) -> String {
-    let name = |row: &Row| match row.student.as_str() {
+fn format_table(class: &ClassGrades) -> String {
+    let name = |row: &GradedFile| match row.student.as_str() {
         "" => row.file.clone(),
         student => format!("{} ({student})", row.file),
     };
@@ -114,7 +115,7 @@ fn table(class: &Class) -> String {
             continue;
         };
         let (right, reached, (points, most)) =
-            (class.assignment.right(grade), Class::reached(grade), class.points(grade));
+            (class.assignment.right(grade), ClassGrades::reached(grade), class.points(grade));
         let points = if has_points(class) { format!("{points:>3} of {most:<3}  ") } else { String::new() };
         let line = format!(
             "{name:wide$}  {right:>5} of {questions:<2}  {reached:>2} of {tasks:<2}  {points}{notes}"
@@ -130,28 +131,28 @@ fn table(class: &Class) -> String {
     text
 }
 
-fn sums(class: &Class, row: &Row) -> (usize, usize) {
-    row.grade.as_ref().map_or((0, 0), |grade| (class.assignment.right(grade), Class::reached(grade)))
+fn count_right_and_reached(class: &ClassGrades, row: &GradedFile) -> (usize, usize) {
+    row.grade.as_ref().map_or((0, 0), |grade| (class.assignment.right(grade), ClassGrades::reached(grade)))
 }
 
-fn comma_separated(class: &Class, rows: &[&Row]) -> String {
+fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
     let questions: Vec<usize> = class.assignment.questions.iter().map(|(step, _)| *step).collect();
     let mut head = ["file", "predictions right", "goals reached"].map(str::to_owned).to_vec();
     head.extend(questions.iter().map(|step| format!("answer {}", step + 1)));
     head.extend(class.assignment.tasks().map(|step| format!("goal {}", step + 1)));
     let columns = head.len();
-    let line = |row: &&Row| {
-        let (right, reached) = sums(class, row);
-        let mut line = vec![plain(&row.file), right.to_string(), reached.to_string()];
+    let line = |row: &&GradedFile| {
+        let (right, reached) = count_right_and_reached(class, row);
+        let mut line = vec![escape_formula(&row.file), right.to_string(), reached.to_string()];
         if let Some(grade) = &row.grade {
             let answers = questions.iter().zip(&grade.answers);
             line.extend(
                 answers.map(|(step, it)| it.map(|it| class.answer_text(*step, it)).unwrap_or_default()),
             );
-            line.extend(grade.tasks.iter().map(|it| u8::from(*it == Outcome::Reached).to_string()));
+            line.extend(grade.tasks.iter().map(|it| u8::from(*it == TaskOutcome::Reached).to_string()));
         }
         line.resize(columns, String::new());
-        [line, vec![plain(&row.notes.join("; "))]].concat()
+        [line, vec![escape_formula(&row.notes.join("; "))]].concat()
     };
     csv::write(
         &[[head, vec!["notes".to_owned()]].concat()]
@@ -161,14 +162,14 @@ fn comma_separated(class: &Class, rows: &[&Row]) -> String {
     )
 }
 
-fn json(class: &Class, lesson: &str, rows: &[&Row]) -> String {
+fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> String {
     #[derive(Serialize)]
-    struct File<'a> {
+    struct GradedFileJson<'a> {
         file: &'a str,
         #[serde(skip_serializing_if = "str::is_empty")]
         student: &'a str,
         #[serde(skip_serializing_if = "Option::is_none")]
-        grade: Option<&'a Grade>,
+        grade: Option<&'a StudentGrade>,
         right: usize,
         reached: usize,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -176,19 +177,27 @@ fn json(class: &Class, lesson: &str, rows: &[&Row]) -> String {
         notes: &'a [String],
     }
     #[derive(Serialize)]
-    struct Line<'a> {
+    struct GradesJson<'a> {
         format: &'static str,
         version: u32,
         assignment: &'a str,
-        files: Vec<File<'a>>,
-        questions: Vec<Item>,
+        files: Vec<GradedFileJson<'a>>,
+        questions: Vec<QuestionStatistics>,
     }
     let files = rows.iter().map(|row| {
-        let ((right, reached), grade) = (sums(class, row), row.grade.as_ref());
+        let ((right, reached), grade) = (count_right_and_reached(class, row), row.grade.as_ref());
         let points = grade.filter(|_| has_points(class)).map(|grade| class.points(grade).0);
-        File { file: &row.file, student: &row.student, grade, right, reached, points, notes: &row.notes }
+        GradedFileJson {
+            file: &row.file,
+            student: &row.student,
+            grade,
+            right,
+            reached,
+            points,
+            notes: &row.notes,
+        }
     });
-    let (files, questions) = (files.collect(), class.items());
-    let line = Line { format: "wavetank-grades", version: 1, assignment: lesson, files, questions };
+    let (files, questions) = (files.collect(), class.question_statistics());
+    let line = GradesJson { format: "wavetank-grades", version: 1, assignment: lesson, files, questions };
     serde_json::to_string(&line).unwrap_or_default() + "\n"
 }

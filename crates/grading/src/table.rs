@@ -1,16 +1,16 @@
 //! The grades as a table of texts, and the statistics as sentences.
 
-use super::{Class, Row};
-use crate::i18n::{Said, say};
-use crate::learn::grade::{Grade, Item, Outcome};
+use super::{ClassGrades, GradedFile};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::grade::{QuestionStatistics, StudentGrade, TaskOutcome};
 
 /// How many columns come before those of single questions and tasks.
 pub const SUMMARY_COLUMNS: usize = 6;
 
-impl Class {
+impl ClassGrades {
     /// Returns the points earned, and the maximum.
     #[must_use]
-    pub fn points(&self, grade: &Grade) -> (u32, u32) {
+    pub fn points(&self, grade: &StudentGrade) -> (u32, u32) {
         let all = self.assignment.points(grade);
         let sum = |only_earned: bool| all.iter().filter(|it| it.1 || !only_earned).map(|it| it.0).sum();
         (sum(true), sum(false))
@@ -24,8 +24,8 @@ impl Class {
 
     /// How many tasks a grade has solved.
     #[must_use]
-    pub fn reached(grade: &Grade) -> usize {
-        grade.tasks.iter().filter(|outcome| **outcome == Outcome::Reached).count()
+    pub fn reached(grade: &StudentGrade) -> usize {
+        grade.tasks.iter().filter(|outcome| **outcome == TaskOutcome::Reached).count()
     }
 
     /// Formats an answer to the question of a step.
@@ -39,7 +39,7 @@ impl Class {
     pub fn table(&self) -> Vec<Vec<String>> {
         let head = self.head();
         let columns = head.len();
-        let line = |row: &Row| {
+        let line = |row: &GradedFile| {
             let mut line = self.line(row);
             line.resize(columns, String::new());
             line
@@ -77,14 +77,15 @@ impl Class {
         head
     }
 
-    fn line(&self, row: &Row) -> Vec<String> {
+    fn line(&self, row: &GradedFile) -> Vec<String> {
         let mut line = vec![row.file.clone(), row.student.clone()];
         let Some(grade) = &row.grade else {
             line.resize(SUMMARY_COLUMNS - 1, String::new());
             line.push(say!("grade-not-graded", why = row.notes.join("; ")).into());
             return line;
         };
-        for sum in [self.points(grade).0 as usize, self.assignment.right(grade), Class::reached(grade)] {
+        for sum in [self.points(grade).0 as usize, self.assignment.right(grade), ClassGrades::reached(grade)]
+        {
             line.push(sum.to_string());
         }
         line.push(row.notes.join("; "));
@@ -99,7 +100,7 @@ impl Class {
 
     /// How many files were graded, how many were not, and the mean of the points.
     #[must_use]
-    pub fn summary(&self) -> Said {
+    pub fn summary(&self) -> LocalizedText {
         let points: Vec<u32> =
             self.rows.iter().flat_map(|row| &row.grade).map(|it| self.points(it).0).collect();
         let (graded, sum) = (points.len(), points.iter().map(|it| f64::from(*it)).sum::<f64>());
@@ -110,8 +111,8 @@ impl Class {
     /// A sentence for each question that was answered.
     #[must_use]
     pub fn statistics(&self) -> Vec<String> {
-        let sentence = |item: Item| {
-            let Item { step, answered, right, .. } = item;
+        let sentence = |item: QuestionStatistics| {
+            let QuestionStatistics { step, answered, right, .. } = item;
             let is_single = self.assignment.presentation().steps[step - 1].answer_kind == Default::default();
             let favourite = item.favourite.map(|(answer, times)| {
                 let answer = self.answer_text(step - 1, answer - usize::from(is_single));
@@ -122,6 +123,6 @@ impl Class {
             let parts = [Some(say!("grade-item", step, right, answered)), favourite, tells];
             parts.into_iter().flatten().map(String::from).collect::<Vec<_>>().join("; ")
         };
-        self.items().into_iter().filter(|item| item.answered > 0).map(sentence).collect()
+        self.question_statistics().into_iter().filter(|item| item.answered > 0).map(sentence).collect()
     }
 }

@@ -1,14 +1,14 @@
 //! The stages of the course, and the table of all checks that a server under test can fail.
 
-use crate::i18n::Said;
+use crate::i18n::LocalizedText;
 use crate::raft::Rule;
-use crate::words::say;
+use crate::verdict_text::say;
 use serde::Serialize;
 
 /// A stage of the course. Its tests check only the rules that it or an earlier stage introduces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[allow(missing_docs)]
-pub enum Stage {
+pub enum CourseStage {
     Vote = 1,
     Win,
     Lead,
@@ -18,22 +18,29 @@ pub enum Stage {
     Storm,
 }
 
-impl Stage {
+impl CourseStage {
     /// All stages, in order.
-    pub const ALL: [Stage; 7] =
-        [Stage::Vote, Stage::Win, Stage::Lead, Stage::Follow, Stage::Commit, Stage::Survive, Stage::Storm];
+    pub const ALL: [CourseStage; 7] = [
+        CourseStage::Vote,
+        CourseStage::Win,
+        CourseStage::Lead,
+        CourseStage::Follow,
+        CourseStage::Commit,
+        CourseStage::Survive,
+        CourseStage::Storm,
+    ];
 
     /// Describes the code that the learner writes in this stage.
     #[must_use]
     pub fn task(self) -> &'static str {
         match self {
-            Stage::Vote => "the RequestVote handler",
-            Stage::Win => "the election timeout, counting votes, and stepping down for a higher term",
-            Stage::Lead => "heartbeats, and what they do to a receiver's term, role and timer",
-            Stage::Follow => "the rest of the AppendEntries handler",
-            Stage::Commit => "commands, nextIndex, matchIndex, committing and applying",
-            Stage::Survive => "saving term, vote and log",
-            Stage::Storm => "no rule, but long runs with all faults at once",
+            CourseStage::Vote => "the RequestVote handler",
+            CourseStage::Win => "the election timeout, counting votes, and stepping down for a higher term",
+            CourseStage::Lead => "heartbeats, and what they do to a receiver's term, role and timer",
+            CourseStage::Follow => "the rest of the AppendEntries handler",
+            CourseStage::Commit => "commands, nextIndex, matchIndex, committing and applying",
+            CourseStage::Survive => "saving term, vote and log",
+            CourseStage::Storm => "no rule, but long runs with all faults at once",
         }
     }
 }
@@ -41,7 +48,7 @@ impl Stage {
 /// The severity of a problem that the tests found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Kind {
+pub enum FindingSeverity {
     /// A step that endangers safety or liveness.
     Error,
     /// The cluster fails to make required progress, such as electing a leader.
@@ -52,7 +59,7 @@ pub enum Kind {
 
 /// The possible consequence of a mistake. Each is a variant of the message `verdict-cost`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cost {
+pub enum MistakeConsequence {
     TwoLeaders,
     StaleLeader,
     LostWrite,
@@ -94,15 +101,15 @@ pub enum Cost {
     BusyCore,
 }
 
-impl Cost {
-    pub fn said(self) -> Said {
+impl MistakeConsequence {
+    pub fn describe(self) -> LocalizedText {
         say!("verdict-cost", cost = format!("{self:?}"))
     }
 
     /// Ranks by harm, from 0 to 4: a violated property, a crash, a risk to safety, a risk to liveness, and no
     /// harm.
     pub fn rank(self) -> u8 {
-        use Cost::*;
+        use MistakeConsequence::*;
         match self {
             BrokenGuarantee => 0,
             Crash | Frozen | Untested | Unrepeatable => 1,
@@ -124,25 +131,25 @@ macro_rules! checks {
         /// If one mistake breaks several checks, the first is reported. So a general check comes before its
         /// special cases.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub enum Check { $($check,)+ }
+        pub enum JudgeCheck { $($check,)+ }
 
-        impl Check {
+        impl JudgeCheck {
             /// The first stage of the course that applies this check.
             #[must_use]
-            pub fn stage(self) -> Stage {
-                match self { $(Check::$check => Stage::$stage,)+ }
+            pub fn stage(self) -> CourseStage {
+                match self { $(JudgeCheck::$check => CourseStage::$stage,)+ }
             }
 
             /// Cites the requirement's source, such as a part of Figure 2.
             #[must_use]
-            pub fn source(self) -> Said {
-                say!("verdict-source", source = match self { $(Check::$check => stringify!($source),)+ })
+            pub fn source(self) -> LocalizedText {
+                say!("verdict-source", source = match self { $(JudgeCheck::$check => stringify!($source),)+ })
             }
 
             /// The possible consequence of breaking this check.
             #[must_use]
-            pub fn cost(self) -> Cost {
-                match self { $(Check::$check => Cost::$cost,)+ }
+            pub fn cost(self) -> MistakeConsequence {
+                match self { $(JudgeCheck::$check => MistakeConsequence::$cost,)+ }
             }
         }
     };
@@ -254,7 +261,7 @@ checks! {
     Coverage Vote WriteYourOwn, Unproven;
 }
 
-impl Check {
+impl JudgeCheck {
     /// The check's name in reports, such as `oneVotePerTerm`.
     #[must_use]
     pub fn name(self) -> String {
@@ -264,7 +271,7 @@ impl Check {
 
     /// States the requirement in one sentence for a beginner.
     #[must_use]
-    pub fn rule(self) -> Said {
+    pub fn rule(self) -> LocalizedText {
         say!("verdict-rule", check = self.name())
     }
 
@@ -275,13 +282,13 @@ impl Check {
         // Switching off `RefuseStaleVoteRequest` is harmless in our server, so it has no recording.
         let is_same = |rule: &Rule| rule.name() == name && *rule != Rule::RefuseStaleVoteRequest;
         Rule::ALL.iter().copied().find(is_same).or(match self.cost() {
-            Cost::TwoLeaders => Some(Rule::OneVotePerTerm),
-            Cost::StaleLeader => Some(Rule::RefuseStaleAppend),
-            Cost::LostWrite => Some(Rule::CommitAfterQuorum),
-            Cost::LogsDiffer | Cost::EarlyApply => Some(Rule::CommitUpToLastNew),
-            Cost::NoLeader => Some(Rule::RandomisedTimeouts),
-            Cost::Elections => Some(Rule::PreVote),
-            Cost::NoProgress => Some(Rule::CheckQuorum),
+            MistakeConsequence::TwoLeaders => Some(Rule::OneVotePerTerm),
+            MistakeConsequence::StaleLeader => Some(Rule::RefuseStaleAppend),
+            MistakeConsequence::LostWrite => Some(Rule::CommitAfterQuorum),
+            MistakeConsequence::LogsDiffer | MistakeConsequence::EarlyApply => Some(Rule::CommitUpToLastNew),
+            MistakeConsequence::NoLeader => Some(Rule::RandomisedTimeouts),
+            MistakeConsequence::Elections => Some(Rule::PreVote),
+            MistakeConsequence::NoProgress => Some(Rule::CheckQuorum),
             _ => None,
         })
     }

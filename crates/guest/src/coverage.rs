@@ -1,16 +1,16 @@
 //! Checks that a stage's tests drove the server into all required situations, without which a pass would
 //! prove nothing.
 
-use crate::checks::{Check, Kind, Stage};
-use crate::judge::Finding;
-use crate::raft::{Body, RoleName, ServerSet};
-use crate::step::{Input, Step, common_prefix};
-use crate::words::say;
+use crate::checks::{CourseStage, FindingSeverity, JudgeCheck};
+use crate::judge::JudgeFinding;
+use crate::raft::{MessageBody, RoleName, ServerSet};
+use crate::step::{GuestInput, GuestStep, common_prefix};
+use crate::verdict_text::say;
 use std::collections::BTreeSet;
 
 /// A situation that the tests must drive a server into, such as leading a second term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Situation {
+pub enum CoveragePoint {
     Votes,
     Leads,
     GetsOldVote,
@@ -20,46 +20,49 @@ pub enum Situation {
     LeadsAgain,
 }
 
-fn needed(stage: Stage) -> &'static [Situation] {
-    use Situation::*;
+fn required_points(stage: CourseStage) -> &'static [CoveragePoint] {
+    use CoveragePoint::*;
     match stage {
-        Stage::Vote => &[Votes],
-        Stage::Win => &[Leads, GetsOldVote],
-        Stage::Lead => &[SendsHeartbeat],
-        Stage::Follow => &[DeletesConflict],
-        Stage::Commit => &[Commits, LeadsAgain],
-        Stage::Survive | Stage::Storm => &[Votes, Commits],
+        CourseStage::Vote => &[Votes],
+        CourseStage::Win => &[Leads, GetsOldVote],
+        CourseStage::Lead => &[SendsHeartbeat],
+        CourseStage::Follow => &[DeletesConflict],
+        CourseStage::Commit => &[Commits, LeadsAgain],
+        CourseStage::Survive | CourseStage::Storm => &[Votes, Commits],
     }
 }
 
 /// Returns the required situations that occurred in the steps of one run.
-pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situation> {
+pub fn reached_points<'a>(steps: impl Iterator<Item = &'a GuestStep>) -> BTreeSet<CoveragePoint> {
     let (mut reached, mut have_led) = (BTreeSet::new(), ServerSet::EMPTY);
     for step in steps {
         let (before, after) = (&step.before, &step.after);
         let server: ServerSet = [step.server].into_iter().collect();
-        let sends = |is_it: fn(&Body) -> bool| step.sent().any(|mail| is_it(&mail.message.body));
+        let sends = |is_it: fn(&MessageBody) -> bool| step.sent().any(|mail| is_it(&mail.message.body));
         let is_old_vote = matches!(step.received().map(|message| &message.body),
-            Some(Body::RequestVoteReply { asked, granted: true }) if *asked < before.term);
+            Some(MessageBody::RequestVoteReply { asked, granted: true }) if *asked < before.term);
         let is_append =
-            matches!(step.received().map(|message| &message.body), Some(Body::AppendEntries { .. }));
+            matches!(step.received().map(|message| &message.body), Some(MessageBody::AppendEntries { .. }));
 
         let found = [
-            (Situation::Votes, sends(|body| matches!(body, Body::RequestVoteReply { granted: true, .. }))),
-            (Situation::Leads, step.wins()),
-            (Situation::GetsOldVote, is_old_vote && before.role == RoleName::Candidate),
-            (Situation::SendsHeartbeat, sends(|body| matches!(body, Body::AppendEntries { .. }))),
             (
-                Situation::DeletesConflict,
+                CoveragePoint::Votes,
+                sends(|body| matches!(body, MessageBody::RequestVoteReply { granted: true, .. })),
+            ),
+            (CoveragePoint::Leads, step.wins()),
+            (CoveragePoint::GetsOldVote, is_old_vote && before.role == RoleName::Candidate),
+            (CoveragePoint::SendsHeartbeat, sends(|body| matches!(body, MessageBody::AppendEntries { .. }))),
+            (
+                CoveragePoint::DeletesConflict,
                 is_append && common_prefix(&before.log, &after.log) < before.log.last_index(),
             ),
-            (Situation::Commits, after.leads() && after.commit > before.commit),
-            (Situation::LeadsAgain, step.wins() && have_led.contains(step.server)),
+            (CoveragePoint::Commits, after.leads() && after.commit > before.commit),
+            (CoveragePoint::LeadsAgain, step.wins() && have_led.contains(step.server)),
         ];
         reached
             .extend(found.into_iter().filter(|(_, is_reached)| *is_reached).map(|(situation, _)| situation));
 
-        if matches!(step.input, Input::Start) {
+        if matches!(step.input, GuestInput::Start) {
             have_led = have_led.minus(server);
         } else if step.wins() {
             have_led = have_led.iter().chain([step.server]).collect();
@@ -69,8 +72,11 @@ pub fn situations<'a>(steps: impl Iterator<Item = &'a Step>) -> BTreeSet<Situati
 }
 
 /// Returns a finding for the first situation that the stage requires and its runs have not reached.
-pub fn find_gap(stage: Stage, reached: &BTreeSet<Situation>) -> Option<Finding> {
-    let missing = needed(stage).iter().find(|situation| !reached.contains(situation))?;
+pub fn find_gap(stage: CourseStage, reached: &BTreeSet<CoveragePoint>) -> Option<JudgeFinding> {
+    let missing = required_points(stage).iter().find(|situation| !reached.contains(situation))?;
     let sentence = say!("verdict-not-covered", situation = format!("{missing:?}")).into();
-    Some(Finding { kind: Kind::Stall, ..Finding::new(Check::Coverage, None, sentence) })
+    Some(JudgeFinding {
+        kind: FindingSeverity::Stall,
+        ..JudgeFinding::new(JudgeCheck::Coverage, None, sentence)
+    })
 }

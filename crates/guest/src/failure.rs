@@ -1,18 +1,18 @@
 //! The report of a failed test: the verdict, a transcript of the steps that show it, and a recording for the
 //! page.
 
-use crate::checks::{Check, Kind};
+use crate::checks::{FindingSeverity, JudgeCheck};
 use crate::explain::action_message;
+use crate::failure_diagram::{self, FailureDiagramRow};
 use crate::guest_host::GuestHost;
-use crate::i18n::{Arg, DefaultNames, NameStyle, all};
-use crate::judge::Finding;
-use crate::picture::{self, Row};
-use crate::script;
+use crate::i18n::{DefaultNames, NameStyle, TextArgument, all};
+use crate::judge::JudgeFinding;
 use crate::sim::{Action, EventId};
-use crate::step::{Hello, Input};
-use crate::timeline::{CAPTION_MAX, Caption, Document, Stamped};
-use crate::trial::Trial;
-use crate::words::{in_braces, say};
+use crate::step::{GuestHandshake, GuestInput};
+use crate::test_run::GuestTestRun;
+use crate::timeline::{CAPTION_MAX, Caption, RunDocument, TimedAction};
+use crate::transcript;
+use crate::verdict_text::{in_braces, say};
 use serde::{Deserialize, Serialize};
 
 /// How many of its last steps the report of a timed run lists.
@@ -22,9 +22,9 @@ const FAULTS_SHOWN: usize = 12;
 /// The description of one problem in a server under test, formatted for its author.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Verdict {
+pub struct JudgeVerdict {
     /// Error, stall or note.
-    pub kind: Kind,
+    pub kind: FindingSeverity,
     /// The name of the check.
     pub check: String,
     /// What happened, with the values that were compared.
@@ -38,10 +38,10 @@ pub struct Verdict {
 /// A failed test: the verdict, and the run that demonstrates it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Failure {
+pub struct GuestTestFailure {
     /// The description of the problem.
     #[serde(flatten)]
-    pub verdict: Verdict,
+    pub verdict: JudgeVerdict,
     /// The name of the test that failed.
     pub test: String,
     /// How many inputs the server under test got, not counting starts.
@@ -49,37 +49,37 @@ pub struct Failure {
     /// The last faults that were injected into the run.
     pub faults: Vec<String>,
     /// The last steps of the server under test.
-    pub script: Vec<Line>,
+    pub script: Vec<TranscriptStep>,
     /// The recorded run. It includes the tested server's outputs, so it replays without that server's code.
     #[serde(skip)]
-    pub run: Option<Document>,
+    pub run: Option<RunDocument>,
     /// The broken rule, in one sentence.
     #[serde(skip)]
     pub(crate) rule: String,
     #[serde(skip)]
-    pub(crate) check: Option<Check>,
+    pub(crate) check: Option<JudgeCheck>,
     /// The line at which a handler failed.
     #[serde(skip)]
     pub(crate) line: Option<u64>,
     #[serde(skip)]
-    pub(crate) picture: Vec<Row>,
+    pub(crate) picture: Vec<FailureDiagramRow>,
 }
 
 /// One step in the transcript of a failed test: the server's input, its printed output, and what it did.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Line {
+pub struct TranscriptStep {
     pub input: String,
     pub printed: String,
     pub outcome: Vec<String>,
 }
 
-impl Verdict {
-    pub(crate) fn of(finding: &Finding) -> Verdict {
-        Verdict::with_names(finding, &DefaultNames)
+impl JudgeVerdict {
+    pub(crate) fn of(finding: &JudgeFinding) -> JudgeVerdict {
+        JudgeVerdict::with_names(finding, &DefaultNames)
     }
 
-    pub(crate) fn with_names(finding: &Finding, names: &dyn NameStyle) -> Verdict {
+    pub(crate) fn with_names(finding: &JudgeFinding, names: &dyn NameStyle) -> JudgeVerdict {
         let (kind, check, stop) = (finding.kind, finding.check, say!("full-stop").to_string());
         let sentence = finding.sentence.format_with(names);
         let sentence = sentence.trim_end_matches('.').trim_end_matches(&stop);
@@ -89,29 +89,29 @@ impl Verdict {
             format!("{sentence}{stop}")
         };
 
-        Verdict {
+        JudgeVerdict {
             kind,
             check: check.name(),
             sentence,
             source: check.source().into(),
-            cost: finding.cost().said().into(),
+            cost: finding.cost().describe().into(),
         }
     }
 }
 
 /// Counts the inputs that the servers under test got, except for starts.
-pub fn inputs(trial: &Trial) -> usize {
-    trial.host().turns.iter().filter(|turn| !matches!(turn.input, Input::Start)).count()
+pub fn count_inputs(trial: &GuestTestRun) -> usize {
+    trial.host().exchanges.iter().filter(|turn| !matches!(turn.input, GuestInput::Start)).count()
 }
 
-pub fn at(at_us: u64, what: impl Into<Arg>) -> Arg {
+pub fn with_timestamp(at_us: u64, what: impl Into<TextArgument>) -> TextArgument {
     say!("verdict-at", ms = at_us / 1000, what = what.into()).into()
 }
 
-impl Failure {
-    pub(crate) fn without_run(finding: &Finding) -> Failure {
-        Failure {
-            verdict: Verdict::of(finding),
+impl GuestTestFailure {
+    pub(crate) fn without_run(finding: &JudgeFinding) -> GuestTestFailure {
+        GuestTestFailure {
+            verdict: JudgeVerdict::of(finding),
             test: String::new(),
             inputs: 0,
             faults: Vec::new(),
@@ -124,14 +124,14 @@ impl Failure {
         }
     }
 
-    pub(crate) fn of(trial: &Trial, finding: &Finding, test: String) -> Failure {
-        let (mut verdict, is_timed) = (Verdict::of(finding), !trial.world.is_manual());
-        let Hello { naming, hint, .. } = trial.host().hello.clone();
+    pub(crate) fn of(trial: &GuestTestRun, finding: &JudgeFinding, test: String) -> GuestTestFailure {
+        let (mut verdict, is_timed) = (JudgeVerdict::of(finding), !trial.world.is_manual());
+        let GuestHandshake { naming, hint, .. } = trial.host().hello.clone();
         // Omit the hint about a misspelt field if the exception's text already has one.
         let hint = hint.filter(|_| !verdict.sentence.contains("Did you mean"));
         verdict.sentence.extend(hint.map(|hint| format!(" {hint}")));
 
-        let mut turns = trial.host().turns.clone();
+        let mut turns = trial.host().exchanges.clone();
         if is_timed {
             turns.retain(|turn| finding.server.is_none_or(|server| turn.server == server));
             turns.drain(..turns.len().saturating_sub(STEPS_SHOWN));
@@ -139,40 +139,41 @@ impl Failure {
 
         let mut script = Vec::new();
         for (nth, turn) in turns.iter().enumerate() {
-            let mut input = Arg::from(script::input(turn.server, &turn.input, naming));
+            let mut input = TextArgument::from(transcript::describe_input(turn.server, &turn.input, naming));
             if is_timed {
-                input = at(turn.at_us, input);
-            } else if nth > 0 && matches!(turn.input, Input::Start) {
+                input = with_timestamp(turn.at_us, input);
+            } else if nth > 0 && matches!(turn.input, GuestInput::Start) {
                 input = say!("verdict-input-restart", server = turn.server).into();
             }
-            let outcome = turn.step.iter().flat_map(|step| script::outcome(step, nth == 0, naming));
-            script.push(Line {
+            let outcome =
+                turn.step.iter().flat_map(|step| transcript::describe_outcome(step, nth == 0, naming));
+            script.push(TranscriptStep {
                 input: input.format_with(&naming),
                 printed: turn.printed.clone(),
                 outcome: outcome.map(|line| line.format_with(&naming)).collect(),
             });
         }
 
-        let run = document(trial, &verdict, turns.iter().map(|turn| turn.event).zip(&script));
-        let faults = if is_timed { faults(trial, &naming, |_| true) } else { Vec::new() };
-        Failure {
+        let run = captioned_document(trial, &verdict, turns.iter().map(|turn| turn.event).zip(&script));
+        let faults = if is_timed { describe_faults(trial, &naming, |_| true) } else { Vec::new() };
+        GuestTestFailure {
             verdict,
             test,
-            inputs: inputs(trial),
+            inputs: count_inputs(trial),
             faults,
             script,
             run,
             rule: finding.check.rule().format_with(&naming),
             check: Some(finding.check),
             line: turns.last().and_then(|turn| turn.line),
-            picture: picture::of(trial, finding),
+            picture: failure_diagram::build_rows(trial, finding),
         }
     }
 
     /// Formats the verdict and the transcript for a terminal.
     #[must_use]
-    pub fn told(&self) -> String {
-        let Verdict { sentence, source, check, cost, .. } = &self.verdict;
+    pub fn to_terminal_text(&self) -> String {
+        let JudgeVerdict { sentence, source, check, cost, .. } = &self.verdict;
         let mut text = format!("{sentence}\n\n  Rule: {source} ({check})\n  Cost: {cost}\n");
         if self.script.is_empty() {
             return text;
@@ -191,7 +192,7 @@ impl Failure {
             inputs => format!("The last steps, of {inputs} in the run:\n"),
         };
 
-        for Line { input, printed, outcome } in &self.script {
+        for TranscriptStep { input, printed, outcome } in &self.script {
             text += &format!("  {input}\n");
             text.extend(printed.lines().map(|line| format!("      | {line}\n")));
             text.extend(outcome.iter().map(|line| format!("      {line}\n")));
@@ -201,16 +202,17 @@ impl Failure {
 }
 
 /// Describes the last actions of a run that `is_shown` accepts, one per line.
-pub fn faults<H: GuestHost>(
-    trial: &Trial<H>,
+pub fn describe_faults<H: GuestHost>(
+    trial: &GuestTestRun<H>,
     names: &dyn NameStyle,
     is_shown: impl Fn(&Action) -> bool,
 ) -> Vec<String> {
-    let starts = trial.world.guest_seats().len() as usize;
-    let is_fault = |it: &&Stamped| {
+    let starts = trial.world.guest_ids().len() as usize;
+    let is_fault = |it: &&TimedAction| {
         !matches!(it.action, Action::SetOptions { .. } | Action::Workload(_)) && is_shown(&it.action)
     };
-    let line = |it: &Stamped| at(it.when.at_us, describe_action(&it.action)).format_with(names);
+    let line =
+        |it: &TimedAction| with_timestamp(it.when.at_us, describe_action(&it.action)).format_with(names);
 
     let mut lines: Vec<String> = trial.actions.iter().skip(starts).filter(is_fault).map(line).collect();
     let hidden = lines.len().saturating_sub(FAULTS_SHOWN);
@@ -220,12 +222,12 @@ pub fn faults<H: GuestHost>(
     lines
 }
 
-fn describe_action(action: &Action) -> Arg {
+fn describe_action(action: &Action) -> TextArgument {
     match action {
         Action::Propose { server, .. } => say!("verdict-fault-command", server = *server).into(),
         // Each server has to be an argument of its own, so that the Go lab can number it from 0.
         Action::Partition { groups } => {
-            let groups = all(groups.iter().map(|group| in_braces(group.iter().map(Arg::from))));
+            let groups = all(groups.iter().map(|group| in_braces(group.iter().map(TextArgument::from))));
             say!("deed-partition", by = "ask", groups).into()
         }
         action => action_message(action).into(),
@@ -233,13 +235,13 @@ fn describe_action(action: &Action) -> Arg {
 }
 
 /// Returns the run as a document for the page, with the transcript's steps and the verdict as captions.
-pub fn document<'a, H: GuestHost>(
-    trial: &Trial<H>,
-    verdict: &Verdict,
-    steps: impl Iterator<Item = (EventId, &'a Line)>,
-) -> Option<Document> {
+pub fn captioned_document<'a, H: GuestHost>(
+    trial: &GuestTestRun<H>,
+    verdict: &JudgeVerdict,
+    steps: impl Iterator<Item = (EventId, &'a TranscriptStep)>,
+) -> Option<RunDocument> {
     let caption = |until, text: String| Caption { until, text: text.chars().take(CAPTION_MAX).collect() };
-    let step = |(event, Line { input, printed, outcome }): (EventId, &Line)| {
+    let step = |(event, TranscriptStep { input, printed, outcome }): (EventId, &TranscriptStep)| {
         let text = say!("verdict-caption-input", input = input.as_str()).to_string();
         let text = outcome
             .iter()
@@ -249,7 +251,7 @@ pub fn document<'a, H: GuestHost>(
         caption(event.0 + 1, text)
     };
 
-    let Verdict { sentence, source, cost, check, .. } = verdict.clone();
+    let JudgeVerdict { sentence, source, cost, check, .. } = verdict.clone();
     let mut captions: Vec<Caption> = steps.map(step).collect();
     // The page steps by events, so the verdict shares its caption with a step of the last event.
     let end = trial.world.events();
@@ -257,7 +259,7 @@ pub fn document<'a, H: GuestHost>(
     let text = say!("verdict-caption-end", sentence, source, cost, last_step).to_string();
     captions.push(caption(end, text.trim_end().into()));
 
-    let mut document = Document::with_digests(&trial.recording()).ok()?;
+    let mut document = RunDocument::with_digests(&trial.recording()).ok()?;
     document.name = say!("verdict-run-name", check).into();
     let branch = document.branches.first_mut()?;
     (branch.name, branch.captions) = (document.name.clone(), captions);

@@ -2,7 +2,7 @@
 
 /// A programming language that the page can run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Language {
+pub struct ProgrammingLanguage {
     /// The identifier in files, URLs and the browser's storage.
     pub name: &'static str,
     /// The name that is shown to users.
@@ -12,19 +12,19 @@ pub struct Language {
 }
 
 /// The supported languages, the default first.
-pub const LANGUAGES: [Language; 2] = [
-    Language { name: "python", title: "Python", file: "server.py" },
-    Language { name: "javascript", title: "JavaScript", file: "server.mjs" },
+pub const LANGUAGES: [ProgrammingLanguage; 2] = [
+    ProgrammingLanguage { name: "python", title: "Python", file: "server.py" },
+    ProgrammingLanguage { name: "javascript", title: "JavaScript", file: "server.mjs" },
 ];
 
-impl Language {
+impl ProgrammingLanguage {
     /// Looks a language up by its identifier, such as `python`.
-    pub fn named(name: &str) -> Option<Language> {
+    pub fn named(name: &str) -> Option<ProgrammingLanguage> {
         LANGUAGES.into_iter().find(|language| language.name == name)
     }
 
     /// Returns the language of a file, judging by its extension.
-    pub fn of_file(path: &str) -> Option<Language> {
+    pub fn of_file(path: &str) -> Option<ProgrammingLanguage> {
         match path.to_lowercase().trim_end_matches(".txt").rsplit('.').next()? {
             "py" => Some(LANGUAGES[0]),
             "mjs" | "js" => Some(LANGUAGES[1]),

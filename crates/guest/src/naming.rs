@@ -21,7 +21,7 @@ const PYTHON_NAMES: [(&str, &str); 13] = [
 
 /// The naming convention for fields in the code of a server under test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Naming {
+pub enum FieldNaming {
     /// The names of the JSON protocol.
     #[default]
     Protocol,
@@ -31,14 +31,14 @@ pub enum Naming {
     JavaScript,
 }
 
-impl Naming {
+impl FieldNaming {
     /// Returns the convention for the `language` that a server names in its handshake.
     #[must_use]
-    pub fn of(language: &str) -> Naming {
+    pub fn of(language: &str) -> FieldNaming {
         match language {
-            "python" => Naming::Python,
-            "javascript" => Naming::JavaScript,
-            _ => Naming::Protocol,
+            "python" => FieldNaming::Python,
+            "javascript" => FieldNaming::JavaScript,
+            _ => FieldNaming::Protocol,
         }
     }
 
@@ -49,21 +49,21 @@ impl Naming {
     }
 
     fn find_spelling(self, name: &str) -> Option<&'static str> {
-        let spellings: &[_] = if self == Naming::Python { &PYTHON_NAMES } else { &[] };
+        let spellings: &[_] = if self == FieldNaming::Python { &PYTHON_NAMES } else { &[] };
         spellings.iter().find(|(usual, _)| *usual == name).map(|(_, spelling)| *spelling)
     }
 
     /// Returns the line of code that declares an extension such as `preVote`.
     pub(crate) fn declaration(self, extension: &str) -> String {
         match self {
-            Naming::Protocol => format!(r#""uses":["{extension}"]"#),
-            Naming::Python => format!(r#"uses = ["{extension}"]"#),
-            Naming::JavaScript => format!(r#"static uses = ["{extension}"];"#),
+            FieldNaming::Protocol => format!(r#""uses":["{extension}"]"#),
+            FieldNaming::Python => format!(r#"uses = ["{extension}"]"#),
+            FieldNaming::JavaScript => format!(r#"static uses = ["{extension}"];"#),
         }
     }
 }
 
-impl NameStyle for Naming {
+impl NameStyle for FieldNaming {
     fn spell_term(&self, term: &str) -> Option<&str> {
         self.find_spelling(term)
     }
@@ -71,13 +71,13 @@ impl NameStyle for Naming {
 
 #[cfg(test)]
 mod tests {
-    use super::Naming;
-    use crate::words::say;
+    use super::FieldNaming;
+    use crate::verdict_text::say;
 
     #[test]
     fn our_field_names_are_respelled_but_not_the_learners_text() {
         let message = say!("verdict-changed-commit", commit = "`votedFor is true`");
-        assert_eq!(message.format_with(&Naming::Python), "raised commit_index to `votedFor is true`");
-        assert_eq!(message.format_with(&Naming::JavaScript), "raised commitIndex to `votedFor is true`");
+        assert_eq!(message.format_with(&FieldNaming::Python), "raised commit_index to `votedFor is true`");
+        assert_eq!(message.format_with(&FieldNaming::JavaScript), "raised commitIndex to `votedFor is true`");
     }
 }

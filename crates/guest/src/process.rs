@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 const LINE_MAX: u64 = 1 << 20;
 /// Extra time for the first answer, since an interpreter or a compiler has to start.
-const START: Duration = Duration::from_secs(10);
+const STARTUP_ALLOWANCE: Duration = Duration::from_secs(10);
 /// How many lines may precede the first answer. Build tools print to standard output before the program runs.
 const BANNER_LINES_MAX: usize = 100;
 /// How much of the end of standard error is kept, in bytes.
@@ -20,7 +20,7 @@ const STDERR_MAX: usize = 2000;
 const POLL: Duration = Duration::from_millis(20);
 
 /// A program under test, which answers each line of JSON with one line.
-pub trait Program: Send {
+pub trait GuestProgram: Send {
     /// Sends a line to the program, and returns its answer.
     ///
     /// # Errors
@@ -30,7 +30,7 @@ pub trait Program: Send {
 
 /// The command and the limits with which a server under test is started.
 #[derive(Clone, Debug)]
-pub struct Launch {
+pub struct LaunchConfig {
     /// The program and its arguments.
     pub words: Vec<OsString>,
     /// The wall-clock time limit for one answer.
@@ -41,18 +41,18 @@ pub struct Launch {
 
 /// The running process of a server under test. Dropping it kills the process and its descendants.
 #[derive(Debug)]
-pub struct Process {
+pub struct GuestProcess {
     stdin: ChildStdin,
     stdout: BufReader<ChildStdout>,
     stderr: Arc<Mutex<Vec<u8>>>,
     stderr_reader: JoinHandle<()>,
-    watched: Arc<Mutex<Watched>>,
+    watched: Arc<Mutex<SupervisedChild>>,
     limit: Duration,
     has_answered: bool,
 }
 
 #[derive(Debug)]
-struct Watched {
+struct SupervisedChild {
     child: Child,
     deadline: Option<Instant>,
     is_killed: bool,
@@ -62,12 +62,12 @@ pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Launch {
+impl LaunchConfig {
     /// Starts the program.
     ///
     /// # Errors
     /// A sentence that says why it can't be started.
-    pub fn start(&self) -> Result<Process, String> {
+    pub fn start(&self) -> Result<GuestProcess, String> {
         let (program, arguments) = self.words.split_first().ok_or("no program is named.")?;
         let mut command = Command::new(program);
         command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -89,12 +89,20 @@ impl Launch {
         let tail = Arc::clone(&stderr);
         let stderr_reader = thread::spawn(move || keep_tail(pipe, &tail));
 
-        let watched = Arc::new(Mutex::new(Watched { child, deadline: None, is_killed: false }));
+        let watched = Arc::new(Mutex::new(SupervisedChild { child, deadline: None, is_killed: false }));
         let (weak, stop) = (Arc::downgrade(&watched), Arc::clone(&self.stop));
-        thread::spawn(move || watch(&weak, &stop));
+        thread::spawn(move || run_watchdog(&weak, &stop));
 
         let stdout = BufReader::new(stdout);
-        Ok(Process { stdin, stdout, stderr, stderr_reader, watched, limit: self.limit, has_answered: false })
+        Ok(GuestProcess {
+            stdin,
+            stdout,
+            stderr,
+            stderr_reader,
+            watched,
+            limit: self.limit,
+            has_answered: false,
+        })
     }
 }
 
@@ -110,7 +118,7 @@ fn keep_tail(mut pipe: ChildStderr, tail: &Mutex<Vec<u8>>) {
 
 /// Kills the child when its deadline passes or `stop` is set. That closes its pipes, and so wakes the thread
 /// that is blocked on them.
-fn watch(watched: &Weak<Mutex<Watched>>, stop: &AtomicBool) {
+fn run_watchdog(watched: &Weak<Mutex<SupervisedChild>>, stop: &AtomicBool) {
     while let Some(watched) = watched.upgrade() {
         let mut watched = lock(&watched);
         if stop.load(Ordering::Relaxed) || watched.deadline.is_some_and(|deadline| deadline < Instant::now())
@@ -122,7 +130,7 @@ fn watch(watched: &Weak<Mutex<Watched>>, stop: &AtomicBool) {
     }
 }
 
-impl Watched {
+impl SupervisedChild {
     fn kill(&mut self) {
         if std::mem::replace(&mut self.is_killed, true) {
             return;
@@ -140,13 +148,13 @@ impl Watched {
     }
 }
 
-impl Drop for Process {
+impl Drop for GuestProcess {
     fn drop(&mut self) {
         lock(&self.watched).kill();
     }
 }
 
-impl Process {
+impl GuestProcess {
     /// Reads the next line of output. `None` if the output has ended.
     fn read(&mut self) -> Result<Option<String>, String> {
         let mut line = Vec::new();
@@ -175,7 +183,7 @@ impl Process {
     }
 
     /// Explains why the process's output has ended: a timeout, an exit or a closed pipe.
-    fn silence(&mut self, limit: Duration) -> String {
+    fn explain_end_of_output(&mut self, limit: Duration) -> String {
         let mut watched = lock(&self.watched);
         if watched.is_killed {
             let seconds = limit.as_secs_f64();
@@ -212,9 +220,9 @@ fn wait_briefly(mut is_done: impl FnMut() -> bool) {
     }
 }
 
-impl Program for Process {
+impl GuestProgram for GuestProcess {
     fn ask(&mut self, line: &str) -> Result<String, String> {
-        let limit = if self.has_answered { self.limit } else { self.limit + START };
+        let limit = if self.has_answered { self.limit } else { self.limit + STARTUP_ALLOWANCE };
         lock(&self.watched).deadline = Some(Instant::now() + limit);
         // A write fails if the process has exited, which the following read reports.
         let _ = self.stdin.write_all(format!("{line}\n").as_bytes());
@@ -226,7 +234,7 @@ impl Program for Process {
                 self.has_answered = true;
                 return Ok(answer);
             }
-            Ok(None) => self.silence(limit),
+            Ok(None) => self.explain_end_of_output(limit),
             Err(clause) => clause,
         };
         Err(self.with_stderr(clause))

@@ -1,9 +1,9 @@
 //! The data of one step of a server under test: its input, its state before and after, and its effects.
 
-use crate::naming::Naming;
+use crate::naming::FieldNaming;
 use crate::raft::{
-    Body, Durable, HardState, Index, Log, Message, MessageProtocol, Payload, RoleName, ServerId, Suffix,
-    Term, TimerRange,
+    DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, MessageProtocol, Payload, RoleName,
+    ServerId, Term, TimerRange,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ pub const ELECTION: &str = "election";
 
 /// The extensions of Figure 2 that a server under test declares in its handshake.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Uses {
+pub struct DeclaredExtensions {
     pub pre_vote: bool,
     pub stickiness: bool,
     pub check_quorum: bool,
@@ -23,9 +23,9 @@ pub struct Uses {
 
 /// The handshake in which a program under test describes itself, before the first run.
 #[derive(Clone, Debug, Default)]
-pub struct Hello {
-    pub uses: Uses,
-    pub naming: Naming,
+pub struct GuestHandshake {
+    pub uses: DeclaredExtensions,
+    pub naming: FieldNaming,
     /// The declared election timeout. If there is none, it is measured.
     pub election: Option<TimerRange>,
     /// A warning about the code, such as a misspelt field, which is appended to a failure report.
@@ -34,7 +34,7 @@ pub struct Hello {
 
 /// The in-memory Raft state that a server under test reports after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct State {
+pub struct ReportedState {
     pub role: RoleName,
     pub term: Term,
     pub vote: Option<ServerId>,
@@ -45,10 +45,10 @@ pub struct State {
     pub matched: BTreeMap<ServerId, i64>,
 }
 
-impl State {
+impl ReportedState {
     /// The state that a server has to start in.
-    pub fn from_disk(disk: &Durable) -> State {
-        State {
+    pub fn from_disk(disk: &DurableState) -> ReportedState {
+        ReportedState {
             role: RoleName::Follower,
             term: disk.hard.term,
             vote: disk.hard.voted_for,
@@ -71,26 +71,26 @@ impl State {
 
 /// A Raft message, both decoded and as the JSON that servers under test exchange.
 #[derive(Clone, Debug)]
-pub struct Mail {
+pub struct GuestMessage {
     pub message: Message,
     pub json: Arc<Value>,
     /// The request of an earlier step, if this is a late reply.
-    pub earlier: Option<Box<OpenRequest>>,
+    pub earlier: Option<Box<UnansweredRequest>>,
 }
 
 /// A request that a server has not answered yet.
 #[derive(Clone, Debug)]
-pub struct OpenRequest {
+pub struct UnansweredRequest {
     /// The number of the step in which it arrived.
     pub id: u64,
-    pub mail: Mail,
+    pub mail: GuestMessage,
     /// The server's term after that step.
     pub term: Term,
     /// Whether the server gave its vote or took the entries in that step.
     pub is_accepted: bool,
 }
 
-impl Mail {
+impl GuestMessage {
     pub fn kind(&self) -> &str {
         self.json["type"].as_str().unwrap_or_default()
     }
@@ -102,18 +102,18 @@ impl Mail {
 }
 
 #[derive(Clone, Debug)]
-pub enum Input {
+pub enum GuestInput {
     Start,
     Timer(String),
-    Message(Mail),
+    Message(GuestMessage),
     Command(Payload),
 }
 
 #[derive(Clone, Debug)]
-pub enum Effect {
-    Send(Mail),
+pub enum GuestEffect {
+    Send(GuestMessage),
     /// A write to disk, given as the disk's whole content afterwards.
-    Save(Durable),
+    Save(DurableState),
     Apply(Index),
     SetTimer(String, TimerRange),
     CancelTimer(String),
@@ -121,37 +121,37 @@ pub enum Effect {
 
 /// The reaction of a server under test to one input.
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct GuestStep {
     pub server: ServerId,
     /// The step's number, counted from the server's last start.
     pub number: u64,
     /// The time on the server's clock.
     pub at_us: u64,
-    pub input: Input,
-    pub before: State,
-    pub after: State,
+    pub input: GuestInput,
+    pub before: ReportedState,
+    pub after: ReportedState,
     /// The disk before the step.
-    pub disk: Durable,
-    pub effects: Vec<Effect>,
+    pub disk: DurableState,
+    pub effects: Vec<GuestEffect>,
 }
 
-impl Step {
+impl GuestStep {
     pub fn received(&self) -> Option<&Message> {
         match &self.input {
-            Input::Message(mail) => Some(&mail.message),
+            GuestInput::Message(mail) => Some(&mail.message),
             _ => None,
         }
     }
 
-    pub fn sent(&self) -> impl Iterator<Item = &Mail> {
+    pub fn sent(&self) -> impl Iterator<Item = &GuestMessage> {
         self.effects.iter().filter_map(|effect| match effect {
-            Effect::Send(mail) => Some(mail),
+            GuestEffect::Send(mail) => Some(mail),
             _ => None,
         })
     }
 
     /// The replies to the request of this step.
-    pub fn replies(&self) -> impl Iterator<Item = &Mail> {
+    pub fn replies(&self) -> impl Iterator<Item = &GuestMessage> {
         self.sent().filter(|mail| {
             !mail.message.is_request()
                 && mail.message.protocol() == MessageProtocol::Raft
@@ -162,13 +162,13 @@ impl Step {
     /// Returns the name of the timer that fired, if that is the step's input.
     pub fn timer(&self) -> Option<&str> {
         match &self.input {
-            Input::Timer(name) => Some(name),
+            GuestInput::Timer(name) => Some(name),
             _ => None,
         }
     }
 
     pub fn sends_pre_vote(&self) -> bool {
-        self.sent().any(|mail| matches!(mail.message.body, Body::PreVote { .. }))
+        self.sent().any(|mail| matches!(mail.message.body, MessageBody::PreVote { .. }))
     }
 
     /// Whether any timer makes the server start an election or a pre-vote in this step.
@@ -182,12 +182,12 @@ impl Step {
 
     /// Whether a timer only sets itself again, as most ticks of a polling server do.
     pub fn is_idle_tick(&self) -> bool {
-        matches!(&self.effects[..], [Effect::SetTimer(name, _)] if Some(name.as_str()) == self.timer())
+        matches!(&self.effects[..], [GuestEffect::SetTimer(name, _)] if Some(name.as_str()) == self.timer())
             && self.keeps_state()
     }
 
     pub fn resets_election_timer(&self) -> bool {
-        self.effects.iter().any(|effect| matches!(effect, Effect::SetTimer(name, _) if name == ELECTION))
+        self.effects.iter().any(|effect| matches!(effect, GuestEffect::SetTimer(name, _) if name == ELECTION))
     }
 
     pub fn is_election_timeout(&self) -> bool {
@@ -199,9 +199,9 @@ impl Step {
         self.after.leads() && !(self.before.leads() && self.before.term == self.after.term)
     }
 
-    pub fn disk_after(&self) -> &Durable {
+    pub fn disk_after(&self) -> &DurableState {
         let saved = self.effects.iter().rev().find_map(|effect| match effect {
-            Effect::Save(disk) => Some(disk),
+            GuestEffect::Save(disk) => Some(disk),
             _ => None,
         });
         saved.unwrap_or(&self.disk)
@@ -214,7 +214,7 @@ pub fn common_prefix(one: &Log, other: &Log) -> Index {
 }
 
 /// Returns the suffix to write so that `old` becomes `new`. `None` if the logs are equal.
-pub fn suffix(old: &Log, new: &Log) -> Option<Suffix> {
+pub fn suffix(old: &Log, new: &Log) -> Option<LogSuffix> {
     let from = (old != new).then(|| common_prefix(old, new).next())?;
-    Some(Suffix { from, entries: new.slice(from, u64::MAX) })
+    Some(LogSuffix { from, entries: new.slice(from, u64::MAX) })
 }

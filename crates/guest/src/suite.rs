@@ -1,117 +1,118 @@
 //! Runs the tests of a stage of the course in parallel. The result does not depend on the number of threads.
 
-use crate::checks::{Check, Stage};
+use crate::checks::{CourseStage, JudgeCheck};
 use crate::codec;
-use crate::coverage::situations;
-use crate::drills::Drill;
-use crate::drills::cases::cases;
+use crate::connection::GuestConnection;
+use crate::coverage::reached_points;
 use crate::explore::for_seeds;
-use crate::failure::{Failure, Verdict, inputs};
-use crate::guest::Guest;
-use crate::host::{Examinee, Tolerance};
-use crate::i18n::Said;
-use crate::judge::Finding;
-use crate::outcome::{Found, Outcome, OutcomeBuilder, Ran};
-use crate::probe::measure_timing;
-use crate::process::{Program, lock};
-use crate::scenes::scenes;
-use crate::script;
+use crate::failure::{GuestTestFailure, JudgeVerdict, count_inputs};
+use crate::fault_runs::GuestFaultRun;
+use crate::i18n::LocalizedText;
+use crate::judge::JudgeFinding;
+use crate::live_run::{LiveRunRequest, LiveRunResult};
+use crate::process::{GuestProgram, lock};
+use crate::protocol_host::{FindingTolerance, GuestUnderTest};
+use crate::scenarios::scenarios_of;
 use crate::sim::Digest;
-use crate::storms::Storm;
-use crate::timing::Timing;
-use crate::trial::Trial;
-use crate::watch::{Watch, Watched};
-use crate::words::{in_a_row, say};
+use crate::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, TestRunSummary};
+use crate::step_tests::StepTest;
+use crate::step_tests::fixed_cases::cases;
+use crate::test_run::GuestTestRun;
+use crate::time_scale::GuestTimeScale;
+use crate::timeout_probe::measure_timing;
+use crate::transcript;
+use crate::verdict_text::{join_clauses, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-const DRILLS: u64 = 400;
+const RANDOM_STEP_TESTS: u64 = 400;
 /// How many failing random step tests are compared to find the clearest verdict.
-const FAILING_DRILLS: usize = 20;
-pub(crate) const STORMS: u64 = 200;
+const FAILURES_COMPARED: usize = 20;
+pub(crate) const FAULT_RUNS: u64 = 200;
 /// How many fault runs are searched for a property violation that a mistake causes.
-const COST_STORMS: u64 = 60;
+const COST_FAULT_RUNS: u64 = 60;
 /// One run in this many is played twice, to check that the server is deterministic.
 const TWICE_EVERY: u64 = 10;
 /// How many of the step tests that break the same check are shrunk.
-const CANDIDATES: usize = 4;
+const FAILURES_SHRUNK: usize = 4;
 
-type SharedGuest = Arc<Mutex<Guest>>;
-type Start<'a> = &'a (dyn Fn() -> Result<Box<dyn Program>, String> + Sync);
+type SharedGuest = Arc<Mutex<GuestConnection>>;
+type GuestLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
 
 /// The kinds of runs with which a stage is tested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TrialKind {
+pub enum GuestTestKind {
     /// One server gets prepared inputs.
-    Drill,
+    StepTest,
     /// A cluster goes through a scripted scenario.
-    Scene,
+    Scenario,
     /// A cluster suffers random faults.
-    Storm,
+    FaultRun,
 }
 
 /// Called after each test run with its kind, the number done and the total. Returns whether to continue.
-pub type Progress<'a> = &'a mut (dyn FnMut(TrialKind, u64, u64) -> bool + Send);
+pub type TestProgressCallback<'a> = &'a mut (dyn FnMut(GuestTestKind, u64, u64) -> bool + Send);
 
 /// The test suite for one Raft implementation.
-pub struct Suite<'a> {
-    start: Start<'a>,
+pub struct GuestTestSuite<'a> {
+    start: GuestLauncher<'a>,
     limit: Duration,
     threads: usize,
     stops_early: bool,
-    tolerance: Tolerance,
-    timings: Mutex<BTreeMap<Stage, Timing>>,
+    tolerance: FindingTolerance,
+    timings: Mutex<BTreeMap<CourseStage, GuestTimeScale>>,
     idle: Mutex<Vec<SharedGuest>>,
     /// The latest live run, which the page's next job may continue.
-    watched: Mutex<Option<Trial>>,
+    live_run: Mutex<Option<GuestTestRun>>,
 }
 
-impl<'a> Suite<'a> {
+impl<'a> GuestTestSuite<'a> {
     /// Creates a suite for the program that `start` launches. Each of its answers may take up to `limit`.
     #[must_use]
-    pub fn new(start: Start<'a>, limit: Duration, threads: usize) -> Suite<'a> {
+    pub fn new(start: GuestLauncher<'a>, limit: Duration, threads: usize) -> GuestTestSuite<'a> {
         let (timings, idle, watched) = Default::default();
-        Suite {
+        GuestTestSuite {
             start,
             limit,
             threads,
             stops_early: false,
-            tolerance: Tolerance::Habits,
+            tolerance: FindingTolerance::Habits,
             timings,
             idle,
-            watched,
+            live_run: watched,
         }
     }
 
     /// Fails a stage for every departure from Figure 2, also one that is otherwise a note.
     #[must_use]
-    pub fn strict(self) -> Suite<'a> {
-        Suite { tolerance: Tolerance::Strict, ..self }
+    pub fn strict(self) -> GuestTestSuite<'a> {
+        GuestTestSuite { tolerance: FindingTolerance::Strict, ..self }
     }
 
-    /// Ends a stage as soon as its verdict is certain. [`Outcome::others`] may then be incomplete.
+    /// Ends a stage as soon as its verdict is certain. [`StageOutcome::others`] may then be incomplete.
     #[must_use]
-    pub fn stopping_early(self) -> Suite<'a> {
-        Suite { stops_early: true, ..self }
+    pub fn stopping_early(self) -> GuestTestSuite<'a> {
+        GuestTestSuite { stops_early: true, ..self }
     }
 
     fn greet(&self) -> Result<SharedGuest, String> {
         let mut program = (self.start)()?;
-        let answer = program.ask(&codec::hello(self.limit.as_millis()));
+        let answer = program.ask(&codec::write_hello(self.limit.as_millis()));
         let answer = answer.map_err(|what| say!("verdict-no-hello", what))?;
         let hello = codec::read_hello(&answer)
             .map_err(|why| say!("verdict-wrong-hello", answer = codec::excerpt(&answer), why))?;
-        Ok(Arc::new(Mutex::new(Guest { program, hello, limit: self.limit, is_broken: false })))
+        Ok(Arc::new(Mutex::new(GuestConnection { program, hello, limit: self.limit, is_broken: false })))
     }
 
     /// Calls `work` with an idle or new instance of the program, and keeps that for reuse unless it broke.
-    fn with_program<T>(&self, work: impl FnOnce(&SharedGuest) -> T) -> Result<T, Box<Failure>> {
+    fn with_program<T>(&self, work: impl FnOnce(&SharedGuest) -> T) -> Result<T, Box<GuestTestFailure>> {
         let idle = lock(&self.idle).pop();
         let guest = idle.map_or_else(|| self.greet(), Ok);
-        let guest =
-            guest.map_err(|why| Failure::without_run(&Finding::new(Check::Protocol, None, why.into())))?;
+        let guest = guest.map_err(|why| {
+            GuestTestFailure::without_run(&JudgeFinding::new(JudgeCheck::Protocol, None, why.into()))
+        })?;
 
         let result = work(&guest);
         if !lock(&guest).is_broken {
@@ -120,9 +121,9 @@ impl<'a> Suite<'a> {
         Ok(result)
     }
 
-    fn timing(&self, stage: Stage) -> Result<Timing, Box<Failure>> {
+    fn timing(&self, stage: CourseStage) -> Result<GuestTimeScale, Box<GuestTestFailure>> {
         // All stages from `Lead` on measure the timeout alike, so they share one result.
-        let (stage, mut timings) = (stage.min(Stage::Lead), lock(&self.timings));
+        let (stage, mut timings) = (stage.min(CourseStage::Lead), lock(&self.timings));
         if let Some(known) = timings.get(&stage) {
             return Ok(*known);
         }
@@ -130,106 +131,126 @@ impl<'a> Suite<'a> {
         Ok(*timings.entry(stage).or_insert(measured))
     }
 
-    fn with_guest<T>(&self, stage: Stage, work: impl FnOnce(Examinee) -> T) -> Result<T, Box<Failure>> {
+    fn with_guest<T>(
+        &self,
+        stage: CourseStage,
+        work: impl FnOnce(GuestUnderTest) -> T,
+    ) -> Result<T, Box<GuestTestFailure>> {
         let timing = self.timing(stage)?;
-        self.with_program(|guest| work(Examinee { guest, stage, timing, tolerance: self.tolerance }))
+        self.with_program(|guest| work(GuestUnderTest { guest, stage, timing, tolerance: self.tolerance }))
     }
 
     /// Runs one test. To check determinism, it is repeated if it fails or `twice` is set.
     fn run<T>(
         &self,
-        stage: Stage,
-        name: &Said,
+        stage: CourseStage,
+        name: &LocalizedText,
         twice: bool,
-        play: impl Fn(Examinee) -> (T, Trial),
-    ) -> Ran<T> {
+        play: impl Fn(GuestUnderTest) -> (T, GuestTestRun),
+    ) -> TestRunSummary<T> {
         let ran = self.with_guest(stage, |examinee| {
             let (test, trial) = play(examinee);
             let finding = trial.host().finding.clone();
             let is_broken = lock(examinee.guest).is_broken;
             let is_final =
-                is_broken || finding.as_ref().is_some_and(|finding| finding.check == Check::Protocol);
+                is_broken || finding.as_ref().is_some_and(|finding| finding.check == JudgeCheck::Protocol);
 
-            let difference =
-                (!is_final && (twice || finding.is_some())).then(|| difference(&trial, &play(examinee).1));
+            let difference = (!is_final && (twice || finding.is_some()))
+                .then(|| find_nondeterminism(&trial, &play(examinee).1));
             let found = match (difference.flatten(), finding) {
-                (Some(difference), _) => Some(Found::Final(
-                    Failure { test: name.to_string(), ..Failure::without_run(&difference) }.into(),
+                (Some(difference), _) => Some(DetectedFailure::Final(
+                    GuestTestFailure { test: name.to_string(), ..GuestTestFailure::without_run(&difference) }
+                        .into(),
                 )),
-                (None, Some(finding)) if is_final => {
-                    Some(Found::Final(Failure::of(&trial, &finding, name.to_string()).into()))
+                (None, Some(finding)) if is_final => Some(DetectedFailure::Final(
+                    GuestTestFailure::of(&trial, &finding, name.to_string()).into(),
+                )),
+                (None, finding) => {
+                    finding.map(|finding| DetectedFailure::Repeatable(finding, test, count_inputs(&trial)))
                 }
-                (None, finding) => finding.map(|finding| Found::Repeatable(finding, test, inputs(&trial))),
             };
 
             let host = trial.host();
-            Ran {
+            TestRunSummary {
                 steps: host.answers.0.len() as u64,
                 simulated_us: trial.world.now_us(),
                 notes: host.notes.clone(),
-                situations: situations(host.turns.iter().filter_map(|turn| turn.step.as_ref())),
+                situations: reached_points(host.exchanges.iter().filter_map(|turn| turn.step.as_ref())),
                 found,
             }
         });
-        ran.unwrap_or_else(|failure| Ran {
+        ran.unwrap_or_else(|failure| TestRunSummary {
             steps: 0,
             simulated_us: 0,
             notes: Vec::new(),
             situations: BTreeSet::new(),
-            found: Some(Found::Final(failure)),
+            found: Some(DetectedFailure::Final(failure)),
         })
     }
 
     /// Replays a failing test, to write its report.
-    fn show(
+    fn reproduce_failure(
         &self,
-        stage: Stage,
+        stage: CourseStage,
         name: String,
-        known: &Finding,
-        play: impl FnOnce(Examinee) -> Trial,
-    ) -> Failure {
+        known: &JudgeFinding,
+        play: impl FnOnce(GuestUnderTest) -> GuestTestRun,
+    ) -> GuestTestFailure {
         let shown = self.with_guest(stage, |examinee| {
             let trial = play(examinee);
             let finding = trial.host().finding.clone();
-            finding.map_or_else(|| Failure::without_run(known), |finding| Failure::of(&trial, &finding, name))
+            finding.map_or_else(
+                || GuestTestFailure::without_run(known),
+                |finding| GuestTestFailure::of(&trial, &finding, name),
+            )
         });
         shown.unwrap_or_else(|failure| *failure)
     }
 
     /// Runs a stage up to its first failure. Each `seed` gives other tests.
-    pub fn stage(&self, stage: Stage, seed: u64, progress: Progress) -> Outcome {
-        let mut tally = OutcomeBuilder::default();
-        if stage == Stage::Storm {
-            self.storms(seeds(seed, STORMS), &mut tally, progress);
+    pub fn stage(&self, stage: CourseStage, seed: u64, progress: TestProgressCallback) -> StageOutcome {
+        let mut tally = StageOutcomeBuilder::default();
+        if stage == CourseStage::Storm {
+            self.play_fault_runs(seeds(seed, FAULT_RUNS), &mut tally, progress);
         } else {
-            self.drills(stage, seeds(seed, DRILLS), &mut tally, progress);
-            self.scenes(stage, seed, &mut tally, progress);
+            self.play_step_tests(stage, seeds(seed, RANDOM_STEP_TESTS), &mut tally, progress);
+            self.play_scenarios(stage, seed, &mut tally, progress);
         }
         tally.finish(Some(stage))
     }
 
     /// Plays the last stage's fault runs with these seeds, up to the first failure.
-    pub(crate) fn some_storms(&self, seeds: Range<u64>, progress: Progress) -> Outcome {
-        let mut tally = OutcomeBuilder::default();
-        self.storms(seeds, &mut tally, progress);
+    pub(crate) fn test_fault_run_range(
+        &self,
+        seeds: Range<u64>,
+        progress: TestProgressCallback,
+    ) -> StageOutcome {
+        let mut tally = StageOutcomeBuilder::default();
+        self.play_fault_runs(seeds, &mut tally, progress);
         tally.finish(None)
     }
 
     /// Runs the fixed step tests, and then random ones. They continue after a failure, because a later one
     /// may give a clearer verdict.
-    fn drills(&self, stage: Stage, seeds: Range<u64>, tally: &mut OutcomeBuilder, progress: Progress) {
+    fn play_step_tests(
+        &self,
+        stage: CourseStage,
+        seeds: Range<u64>,
+        tally: &mut StageOutcomeBuilder,
+        progress: TestProgressCallback,
+    ) {
         let (cases, mut failing) = (cases(stage), Vec::new());
-        let (fixed, all) = (cases.len() as u64, cases.len() as u64 + DRILLS);
+        let (fixed, all) = (cases.len() as u64, cases.len() as u64 + RANDOM_STEP_TESTS);
         let run = |nth: u64| {
             self.run(stage, &say!("verdict-test-drill"), nth.is_multiple_of(TWICE_EVERY), |it| {
                 cases
                     .get(nth as usize)
-                    .map_or_else(|| Drill::draw(it, seeds.start + nth - fixed), |case| case.play(it))
+                    .map_or_else(|| StepTest::sample(it, seeds.start + nth - fixed), |case| case.play(it))
             })
         };
 
         // How many failures compete for the verdict: all those of fixed tests, or else the first random ones.
-        let mut compared = FAILING_DRILLS;
+        let mut compared = FAILURES_COMPARED;
         for_seeds(0..all, self.threads, run, |nth, ran| {
             tally.outcome.drills += 1;
             failing.extend(tally.add(ran));
@@ -237,11 +258,11 @@ impl<'a> Suite<'a> {
                 compared = failing.len();
             }
             let has_verdict = self.stops_early && nth + 1 >= fixed && failing.len() == compared;
-            !has_verdict && tally.continues(progress(TrialKind::Drill, nth + 1, all))
+            !has_verdict && tally.continues(progress(GuestTestKind::StepTest, nth + 1, all))
         });
 
-        let rank = |(finding, _, inputs): &(Finding, Drill, usize)| {
-            (finding.cost().rank(), finding.doubt, finding.check, *inputs)
+        let rank = |(finding, _, inputs): &(JudgeFinding, StepTest, usize)| {
+            (finding.cost().rank(), finding.ambiguity, finding.check, *inputs)
         };
         let later = failing.split_off(failing.len().min(compared));
         failing.sort_by_key(rank);
@@ -251,24 +272,31 @@ impl<'a> Suite<'a> {
         let mut others: Vec<_> =
             failing.iter().chain(&later).filter(|(it, ..)| it.check != best.check).collect();
         others.sort_by_key(|other| rank(other));
-        for other in others.into_iter().map(|(finding, ..)| Verdict::of(finding)) {
+        for other in others.into_iter().map(|(finding, ..)| JudgeVerdict::of(finding)) {
             if outcome.others.iter().all(|known| known.check != other.check) {
                 outcome.others.push(other);
             }
         }
 
-        let alike = failing.iter().filter(|(it, ..)| (it.check, it.doubt) == (best.check, best.doubt));
-        let shrunk = alike.take(CANDIDATES).map(|(finding, drill, _)| {
-            self.show(stage, say!("verdict-test-drill").into(), finding, |it| {
-                drill.clone().shrink(it, finding.check, finding.doubt).replay(it)
+        let alike =
+            failing.iter().filter(|(it, ..)| (it.check, it.ambiguity) == (best.check, best.ambiguity));
+        let shrunk = alike.take(FAILURES_SHRUNK).map(|(finding, drill, _)| {
+            self.reproduce_failure(stage, say!("verdict-test-drill").into(), finding, |it| {
+                drill.clone().shrink(it, finding.check, finding.ambiguity).replay(it)
             })
         });
         outcome.failure = shrunk.min_by_key(|failure| (failure.script.is_empty(), failure.inputs));
     }
 
-    fn scenes(&self, stage: Stage, seed: u64, tally: &mut OutcomeBuilder, progress: Progress) {
-        let all = scenes(stage).map(|scene| scene.seeds).sum();
-        for scene in scenes(stage) {
+    fn play_scenarios(
+        &self,
+        stage: CourseStage,
+        seed: u64,
+        tally: &mut StageOutcomeBuilder,
+        progress: TestProgressCallback,
+    ) {
+        let all = scenarios_of(stage).map(|scene| scene.seeds).sum();
+        for scene in scenarios_of(stage) {
             let name = scene.name();
             let run = |seed: u64| {
                 self.run(stage, &name, seed.is_multiple_of(scene.seeds), |it| (seed, (scene.play)(it, seed)))
@@ -281,58 +309,78 @@ impl<'a> Suite<'a> {
                 tally.outcome.scenes += 1;
                 if let Some((finding, seed, _)) = tally.add(ran) {
                     tally.outcome.failure =
-                        Some(self.show(stage, name.to_string(), &finding, |it| (scene.play)(it, seed)));
+                        Some(self.reproduce_failure(stage, name.to_string(), &finding, |it| {
+                            (scene.play)(it, seed)
+                        }));
                 }
-                tally.continues(progress(TrialKind::Scene, tally.outcome.scenes, all))
+                tally.continues(progress(GuestTestKind::Scenario, tally.outcome.scenes, all))
             });
         }
     }
 
-    fn storms(&self, seeds: Range<u64>, tally: &mut OutcomeBuilder, progress: Progress) {
+    fn play_fault_runs(
+        &self,
+        seeds: Range<u64>,
+        tally: &mut StageOutcomeBuilder,
+        progress: TestProgressCallback,
+    ) {
         let mut failing = None;
         for_seeds(
             seeds,
             self.threads,
-            |seed| self.play_storm(seed),
+            |seed| self.play_fault_run(seed),
             |seed, ran| {
                 tally.outcome.storms += 1;
                 failing = tally.add(ran).map(|found| (seed, found));
-                failing.is_none() && tally.continues(progress(TrialKind::Storm, seed % STORMS + 1, STORMS))
+                failing.is_none()
+                    && tally.continues(progress(GuestTestKind::FaultRun, seed % FAULT_RUNS + 1, FAULT_RUNS))
             },
         );
 
         if let Some((seed, (finding, storm, _))) = failing {
-            let shrunk = |it: Examinee| storm.shrink(it, finding.check).replay(it);
-            tally.outcome.failure =
-                Some(self.show(Stage::Storm, say!("verdict-test-storm", seed).into(), &finding, shrunk));
+            let shrunk = |it: GuestUnderTest| storm.shrink(it, finding.check).replay(it);
+            tally.outcome.failure = Some(self.reproduce_failure(
+                CourseStage::Storm,
+                say!("verdict-test-storm", seed).into(),
+                &finding,
+                shrunk,
+            ));
         }
     }
 
-    fn play_storm(&self, seed: u64) -> Ran<Storm> {
-        self.run(Stage::Storm, &say!("verdict-test-storm", seed), seed.is_multiple_of(TWICE_EVERY), |it| {
-            Storm::draw(it, seed)
-        })
+    fn play_fault_run(&self, seed: u64) -> TestRunSummary<GuestFaultRun> {
+        self.run(
+            CourseStage::Storm,
+            &say!("verdict-test-storm", seed),
+            seed.is_multiple_of(TWICE_EVERY),
+            |it| GuestFaultRun::sample(it, seed),
+        )
     }
 
     /// Searches for a fault run in which the server breaks the named check and a property is then violated,
     /// and shrinks it.
-    pub(crate) fn cost(&self, stage: Stage, check: &str, progress: Progress) -> Option<Failure> {
-        let violation = |trial: &Trial| {
+    pub(crate) fn find_violation_after(
+        &self,
+        stage: CourseStage,
+        check: &str,
+        progress: TestProgressCallback,
+    ) -> Option<GuestTestFailure> {
+        let violation = |trial: &GuestTestRun| {
             let host = trial.host();
             let is_cause = host.tolerated.iter().any(|broken| broken.name() == check);
-            host.finding.clone().filter(|finding| is_cause && finding.check == Check::Property)
+            host.finding.clone().filter(|finding| is_cause && finding.check == JudgeCheck::Property)
         };
 
-        let search = |examinee: Examinee| {
-            let examinee = Examinee { tolerance: Tolerance::Errors, ..examinee };
-            let mut seeds = (0..COST_STORMS).take_while(|seed| {
-                !lock(examinee.guest).is_broken && progress(TrialKind::Storm, *seed, COST_STORMS)
+        let search = |examinee: GuestUnderTest| {
+            let examinee = GuestUnderTest { tolerance: FindingTolerance::Errors, ..examinee };
+            let mut seeds = (0..COST_FAULT_RUNS).take_while(|seed| {
+                !lock(examinee.guest).is_broken && progress(GuestTestKind::FaultRun, *seed, COST_FAULT_RUNS)
             });
             seeds.find_map(|seed| {
-                let (storm, trial) = Storm::draw(examinee, seed);
+                let (storm, trial) = GuestFaultRun::sample(examinee, seed);
                 violation(&trial)?;
-                let short = storm.shrink(examinee, Check::Property).replay(examinee);
-                let shown = |trial| Some(Failure::of(trial, &violation(trial)?, String::new()));
+                let short = storm.shrink(examinee, JudgeCheck::Property).replay(examinee);
+                let shown = |trial| Some(GuestTestFailure::of(trial, &violation(trial)?, String::new()));
                 shown(&short).or_else(|| shown(&trial))
             })
         };
@@ -340,11 +388,15 @@ impl<'a> Suite<'a> {
     }
 
     /// Advances a live run. It continues the previous one if possible, and otherwise replays from the start.
-    pub(crate) fn watch(&self, watch: &Watch) -> Result<Watched, Box<Failure>> {
+    pub(crate) fn play_live(&self, watch: &LiveRunRequest) -> Result<LiveRunResult, Box<GuestTestFailure>> {
         self.with_program(|guest| {
-            let examinee =
-                Examinee { guest, stage: watch.stage(), timing: Timing::PAPER, tolerance: Tolerance::Errors };
-            let mut watched = lock(&self.watched);
+            let examinee = GuestUnderTest {
+                guest,
+                stage: watch.stage(),
+                timing: GuestTimeScale::PAPER,
+                tolerance: FindingTolerance::Errors,
+            };
+            let mut watched = lock(&self.live_run);
             watched.take_if(|trial| !watch.continues(trial));
             watch.play(watched.get_or_insert_with(|| watch.begin(examinee)))
         })
@@ -354,24 +406,29 @@ impl<'a> Suite<'a> {
     ///
     /// # Errors
     /// If the program does not start, or its handshake fails.
-    pub fn digest(&self) -> Result<Digest, Box<Failure>> {
+    pub fn digest(&self) -> Result<Digest, Box<GuestTestFailure>> {
         let mut digest = Digest::default();
         for seed in 0..4 {
-            let recording = self.with_guest(Stage::Storm, |it| Storm::draw(it, seed).1.recording())?;
+            let recording =
+                self.with_guest(CourseStage::Storm, |it| GuestFaultRun::sample(it, seed).1.recording())?;
             digest.bytes(recording.to_json().as_bytes());
         }
         Ok(digest)
     }
 
     /// Plays the fault run of one seed. With `shrinks`, a failing run is minimised.
-    pub fn storm(&self, seed: u64, shrinks: bool) -> Outcome {
-        let mut tally = OutcomeBuilder::default();
+    pub fn test_fault_run(&self, seed: u64, shrinks: bool) -> StageOutcome {
+        let mut tally = StageOutcomeBuilder::default();
         tally.outcome.storms = 1;
-        if let Some((finding, storm, _)) = tally.add(self.play_storm(seed)) {
+        if let Some((finding, storm, _)) = tally.add(self.play_fault_run(seed)) {
             let play =
-                |it: Examinee| if shrinks { storm.shrink(it, finding.check) } else { storm }.replay(it);
-            tally.outcome.failure =
-                Some(self.show(Stage::Storm, say!("verdict-test-storm", seed).into(), &finding, play));
+                |it: GuestUnderTest| if shrinks { storm.shrink(it, finding.check) } else { storm }.replay(it);
+            tally.outcome.failure = Some(self.reproduce_failure(
+                CourseStage::Storm,
+                say!("verdict-test-storm", seed).into(),
+                &finding,
+                play,
+            ));
         }
         tally.finish(None)
     }
@@ -383,15 +440,17 @@ fn seeds(seed: u64, count: u64) -> Range<u64> {
 }
 
 /// Reports the first step in which two runs of the same test differ.
-fn difference(first: &Trial, second: &Trial) -> Option<Finding> {
+fn find_nondeterminism(first: &GuestTestRun, second: &GuestTestRun) -> Option<JudgeFinding> {
     let (first, second) = (first.host(), second.host());
     let naming = first.hello.naming;
     let same = first.answers.0.iter().zip(&second.answers.0).take_while(|(one, other)| one == other).count();
     let event = first.answers.0.get(same).or(second.answers.0.get(same))?.event;
 
-    let [one, other] = [&first, &second].map(|host| host.turns.iter().find(|turn| turn.event == event));
+    let [one, other] = [&first, &second].map(|host| host.exchanges.iter().find(|turn| turn.event == event));
     let [this, that] = [one, other].map(|turn| match turn.map(|turn| &turn.step) {
-        Some(Some(step)) => in_a_row(script::outcome(step, true, naming)).format_with(&naming),
+        Some(Some(step)) => {
+            join_clauses(transcript::describe_outcome(step, true, naming)).format_with(&naming)
+        }
         Some(None) => say!("verdict-step-fails").into(),
         None => say!("verdict-step-nothing").into(),
     });
@@ -399,10 +458,10 @@ fn difference(first: &Trial, second: &Trial) -> Option<Finding> {
     let one = one.or(other)?;
     let sentence = format!(
         "{}\n  {}\n  {}\n{}",
-        say!("verdict-differs", input = script::input(one.server, &one.input, naming)),
+        say!("verdict-differs", input = transcript::describe_input(one.server, &one.input, naming)),
         say!("verdict-differs-first", outcome = this),
         say!("verdict-differs-second", outcome = that),
         say!("verdict-differs-hint")
     );
-    Some(Finding::new(Check::Deterministic, one.server, sentence.into()))
+    Some(JudgeFinding::new(JudgeCheck::Deterministic, one.server, sentence.into()))
 }

@@ -4,11 +4,14 @@
 use crate::i18n::{all, say};
 use crate::json::{self, SAFE_MAX, read};
 use crate::raft::Rules;
-use crate::sim::{Action, Options, Seed, Setup};
+use crate::sim::{Action, Seed, Setup, SimOptions};
 use crate::spelling::shortened;
-use crate::timeline::{EVENTS_MAX, RUN_US_MAX, Start, TRACE_MAX, Target, Timeline};
+use crate::timeline::{EVENTS_MAX, RUN_US_MAX, SeekTarget, StartState, TRACE_MAX, Timeline};
 use serde::Deserialize;
 use serde_json::{Map, Value};
+
+#[doc(hidden)]
+pub use crate::compat::args::*;
 
 /// The default number of servers.
 const SERVERS: u8 = 5;
@@ -16,7 +19,7 @@ const SERVERS: u8 = 5;
 const SEED: &str = "1";
 /// The actions whose target may be a bare string, by the target's field: `{crash: "S1"}` means `{crash:
 /// {server: "S1"}}`.
-const ABOUT: [(&str, &[&str]); 3] = [
+const SINGLE_TARGET_ACTIONS: [(&str, &[&str]); 3] = [
     ("server", &["crash", "restart", "pause", "resume", "stepDown", "boot", "snapshot", "tear", "wipe"]),
     ("message", &["drop", "deliver", "hold", "release", "duplicate"]),
     ("to", &["transfer"]),
@@ -37,9 +40,9 @@ const FIELDS: [(&str, &str); 6] = [
 ///
 /// # Errors
 /// When the text is not a valid action.
-pub fn action(text: &str, options: &Options) -> Result<Action, String> {
+pub fn action(text: &str, options: &SimOptions) -> Result<Action, String> {
     let none = |why: String| String::from(say!("error-not-an-action", why));
-    let asked: Value = serde_json::from_str(text).map_err(|why| none(words(&why)))?;
+    let asked: Value = serde_json::from_str(text).map_err(|why| none(error_without_position(&why)))?;
     if let Value::Object(fields) = &asked
         && fields.len() != 1
     {
@@ -48,25 +51,25 @@ pub fn action(text: &str, options: &Options) -> Result<Action, String> {
         return Err(none(shortened(why.into())));
     }
 
-    read(&in_full(asked, options)).map_err(|why| none(words(&why)))
+    read(&expand_shorthand(asked, options)).map_err(|why| none(error_without_position(&why)))
 }
 
 /// Returns the parser's message without its position, since the caller never saw the JSON text.
-fn words(why: &serde_json::Error) -> String {
+fn error_without_position(why: &serde_json::Error) -> String {
     let why = why.to_string();
     shortened(why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words).to_string())
 }
 
 /// Expands an action's shorthand to its form in recordings. Invalid input is returned unchanged, for the
 /// deserialiser to report.
-fn in_full(asked: Value, options: &Options) -> Value {
+fn expand_shorthand(asked: Value, options: &SimOptions) -> Value {
     let Value::Object(fields) = &asked else { return asked };
     let mut fields_and_values = fields.iter();
     let (Some((name, value)), None) = (fields_and_values.next(), fields_and_values.next()) else {
         return asked;
     };
 
-    let about = ABOUT.iter().find(|(_, names)| names.contains(&name.as_str()));
+    let about = SINGLE_TARGET_ACTIONS.iter().find(|(_, names)| names.contains(&name.as_str()));
     let field = FIELDS.iter().find(|(of, field)| of == name && value.get(field).is_none());
     let full = match (name.as_str(), value) {
         (_, Value::String(_)) if let Some((field, _)) = about => object(&[(field, value)]),
@@ -92,7 +95,7 @@ fn object(fields: &[(&str, &Value)]) -> Value {
 
 /// Returns `options` with `changes` applied. Nested objects, such as a range or a link, are merged field by
 /// field.
-fn changed(options: &Options, changes: &Map<String, Value>) -> Value {
+fn changed(options: &SimOptions, changes: &Map<String, Value>) -> Value {
     let mut changed = json::value_of(options).unwrap_or_default();
     for (name, change) in changes {
         match (changed.get_mut(name), change) {
@@ -108,7 +111,7 @@ fn changed(options: &Options, changes: &Map<String, Value>) -> Value {
 ///
 /// # Errors
 /// When the text has none of these forms, or its number is out of range.
-pub fn target(text: &str) -> Result<Target, String> {
+pub fn target(text: &str) -> Result<SeekTarget, String> {
     let usual = || String::from(say!("error-seek"));
     let asked: Value = serde_json::from_str(text).map_err(|_| usual())?;
     let number = |name: &str, most: f64| match asked[name].as_f64() {
@@ -117,13 +120,13 @@ pub fn target(text: &str) -> Result<Target, String> {
     };
 
     match &asked {
-        Value::String(name) if name == "start" => Ok(Target::Start),
-        Value::String(name) if name == "end" => Ok(Target::End),
+        Value::String(name) if name == "start" => Ok(SeekTarget::Start),
+        Value::String(name) if name == "end" => Ok(SeekTarget::End),
         Value::Object(fields) if fields.len() == 1 && fields.contains_key("event") => {
-            number("event", EVENTS_MAX as f64).map(|event| Target::Events(event as u64 + 1))
+            number("event", EVENTS_MAX as f64).map(|event| SeekTarget::Events(event as u64 + 1))
         }
         Value::Object(fields) if fields.len() == 1 && fields.contains_key("ms") => {
-            number("ms", (RUN_US_MAX / 1000) as f64).map(|ms| Target::Time((ms * 1000.0).round() as u64))
+            number("ms", (RUN_US_MAX / 1000) as f64).map(|ms| SeekTarget::Time((ms * 1000.0).round() as u64))
         }
         _ => Err(usual()),
     }
@@ -144,14 +147,14 @@ pub fn events_limit(limit: f64) -> Result<usize, String> {
 ///
 /// # Errors
 /// When the target is beyond the run's end, which the message states.
-pub fn has_come_to(to: Target, timeline: &Timeline) -> Result<(), String> {
+pub fn check_reached(to: SeekTarget, timeline: &Timeline) -> Result<(), String> {
     let known = timeline.events_known();
     let end_us = timeline.end_us();
     match to {
-        Target::Events(events) if events > known && timeline.branch().is_known() => {
+        SeekTarget::Events(events) if events > known && timeline.branch().is_known() => {
             Err(say!("error-no-event-to-seek", event = events - 1, known).into())
         }
-        Target::Time(at_us) if at_us > end_us => {
+        SeekTarget::Time(at_us) if at_us > end_us => {
             Err(say!("error-run-ends", ms = (end_us as f64 / 1000.0).to_string()).into())
         }
         _ => Ok(()),
@@ -160,11 +163,11 @@ pub fn has_come_to(to: Target, timeline: &Timeline) -> Result<(), String> {
 
 /// The arguments for creating a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Beginning {
+pub struct RunArguments {
     /// The cluster's size, seed, options and disabled rules.
     pub setup: Setup,
     /// The servers' initial state.
-    pub start: Start,
+    pub start: StartState,
 }
 
 /// Parses the arguments for a new run: the fields of a recording's `setup`, and `start`. Every field and
@@ -173,20 +176,21 @@ pub struct Beginning {
 ///
 /// # Errors
 /// When the text is not a valid setup.
-pub fn beginning(text: &str) -> Result<Beginning, String> {
+pub fn run_arguments(text: &str) -> Result<RunArguments, String> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase", deny_unknown_fields)]
-    struct Asked {
+    struct RawRunArguments {
         servers: Option<u8>,
         seed: Seed,
         options: Value,
         #[serde(default)]
         rules_off: Rules,
         #[serde(default)]
-        start: Start,
+        start: StartState,
     }
 
-    let not_one = |why: serde_json::Error| String::from(say!("error-not-a-setup", why = words(&why)));
+    let not_one =
+        |why: serde_json::Error| String::from(say!("error-not-a-setup", why = error_without_position(&why)));
     let mut asked: Value = serde_json::from_str(text).map_err(not_one)?;
     if let Value::Object(fields) = &mut asked {
         let seed = seed(fields.get("seed"))?;
@@ -200,9 +204,9 @@ pub fn beginning(text: &str) -> Result<Beginning, String> {
         fields.entry("options").or_insert_with(|| object(&[]));
     }
 
-    let asked: Asked = read(&asked).map_err(not_one)?;
+    let asked: RawRunArguments = read(&asked).map_err(not_one)?;
     let options = match &asked.options {
-        Value::Object(changes) => changed(&Options::default(), changes),
+        Value::Object(changes) => changed(&SimOptions::default(), changes),
         other => other.clone(),
     };
     let options = read(&options).map_err(not_one)?;
@@ -210,16 +214,16 @@ pub fn beginning(text: &str) -> Result<Beginning, String> {
     let servers = asked.servers.unwrap_or(SERVERS);
     let setup = Setup { servers, seed: asked.seed, options, rules_off: asked.rules_off };
     let start = match asked.start {
-        Start::State(typed) => Start::State(crate::sim::notation::start_text(&typed)),
+        StartState::State(typed) => StartState::State(crate::sim::notation::start_text(&typed)),
         empty => empty,
     };
 
-    let beginning = Beginning { setup, start };
+    let beginning = RunArguments { setup, start };
     beginning.check(asked.servers)?;
     Ok(beginning)
 }
 
-impl Beginning {
+impl RunArguments {
     /// Checks that a run can start with these arguments, and has `servers` servers if that was given.
     fn check(&self, servers: Option<u8>) -> Result<(), String> {
         self.setup.options.check_new()?;
@@ -253,11 +257,11 @@ fn seed(asked: Option<&Value>) -> Result<Value, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::timeline::Actor;
+    use crate::timeline::RunDriver;
     use serde_json::json;
 
     fn asked_for(short: &str) -> Value {
-        let action = action(short, &Options { heartbeat_us: 70_000, ..Options::default() });
+        let action = action(short, &SimOptions { heartbeat_us: 70_000, ..SimOptions::default() });
         serde_json::to_value(action.unwrap_or_else(|why| panic!("{short}: {why}"))).unwrap()
     }
 
@@ -333,7 +337,7 @@ mod tests {
             ("[]", "not an action"),
         ];
         for (text, words) in table {
-            let why = action(text, &Options::default()).unwrap_err();
+            let why = action(text, &SimOptions::default()).unwrap_err();
             assert!(why.contains(words) && why.contains("{crash: \"S1\"}"), "{text}: {why}");
             assert!(!why.contains("column"), "{why}");
         }
@@ -341,10 +345,10 @@ mod tests {
 
     #[test]
     fn a_moment_is_named_by_an_event_by_a_time_or_as_an_end() {
-        assert_eq!(target("\"start\""), Ok(Target::Start));
-        assert_eq!(target("\"end\""), Ok(Target::End));
-        assert_eq!(target(r#"{"event":0}"#), Ok(Target::Events(1)));
-        assert_eq!(target(r#"{"ms":1.5}"#), Ok(Target::Time(1500)));
+        assert_eq!(target("\"start\""), Ok(SeekTarget::Start));
+        assert_eq!(target("\"end\""), Ok(SeekTarget::End));
+        assert_eq!(target(r#"{"event":0}"#), Ok(SeekTarget::Events(1)));
+        assert_eq!(target(r#"{"ms":1.5}"#), Ok(SeekTarget::Time(1500)));
         for text in
             ["", "5", "null", "\"middle\"", "{}", r#"{"ms":1,"event":1}"#, r#"{"ms":-1}"#, r#"{"event":"1"}"#]
         {
@@ -368,30 +372,31 @@ mod tests {
 
     #[test]
     fn a_moment_that_the_run_has_not_come_to_is_refused() {
-        let mut timeline = Timeline::new(&Setup::new(3, 1), Start::Empty).unwrap();
+        let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).unwrap();
         timeline.run_until(1_000_000);
         let known = timeline.events_known();
         for (to, comes) in [
-            (Target::Events(known), true),
-            (Target::Events(known + 1), false),
-            (Target::Time(1_000_000), true),
-            (Target::Time(1_000_001), false),
-            (Target::End, true),
+            (SeekTarget::Events(known), true),
+            (SeekTarget::Events(known + 1), false),
+            (SeekTarget::Time(1_000_000), true),
+            (SeekTarget::Time(1_000_001), false),
+            (SeekTarget::End, true),
         ] {
-            assert_eq!(has_come_to(to, &timeline).is_ok(), comes, "{to:?}");
+            assert_eq!(check_reached(to, &timeline).is_ok(), comes, "{to:?}");
         }
     }
 
     #[test]
     fn a_setup_may_leave_out_everything() {
-        let empty = beginning("{}").unwrap();
-        assert_eq!(empty, Beginning { setup: Setup::new(5, 1), start: Start::Empty });
+        let empty = run_arguments("{}").unwrap();
+        assert_eq!(empty, RunArguments { setup: Setup::new(5, 1), start: StartState::Empty });
         let one =
-            beginning(r#"{"servers":3,"seed":7,"rulesOff":["oneVotePerTerm"],"options":{"noop":true}}"#);
+            run_arguments(r#"{"servers":3,"seed":7,"rulesOff":["oneVotePerTerm"],"options":{"noop":true}}"#);
         let setup = one.unwrap().setup;
         assert_eq!((setup.servers, setup.seed, setup.options.noop), (3, Seed(7), true));
         assert_eq!(setup.rules_off.off().count(), 1);
-        let part = beginning(r#"{"options":{"link":{"lossPpm":5},"election":{"maxUs":400000}}}"#).unwrap();
+        let part =
+            run_arguments(r#"{"options":{"link":{"lossPpm":5},"election":{"maxUs":400000}}}"#).unwrap();
         assert_eq!(part.setup.options.link.latency.min_us, 10_000);
         assert_eq!(
             (part.setup.options.election.min_us, part.setup.options.election.max_us),
@@ -402,20 +407,21 @@ mod tests {
     #[test]
     fn a_start_brings_its_servers_along() {
         let state = "S1:L2 12 c1 / S2:F2 12 / S3:F1 1";
-        let wanted = Start::State(state.into());
+        let wanted = StartState::State(state.into());
         for text in [json!({ "start": state }), json!({ "start": { "state": state }, "servers": 3 })] {
-            assert_eq!(beginning(&text.to_string()).unwrap().start, wanted);
+            assert_eq!(run_arguments(&text.to_string()).unwrap().start, wanted);
         }
         let pasted =
-            beginning(&json!({ "start": "index: 1 2\nServer 1: 1 1\nServer 2: 1" }).to_string()).unwrap();
+            run_arguments(&json!({ "start": "index: 1 2\nServer 1: 1 1\nServer 2: 1" }).to_string()).unwrap();
         assert_eq!(pasted.start.world(&pasted.setup).unwrap().servers().len(), 2);
-        let why = beginning(&json!({ "start": state, "servers": 5 }).to_string()).unwrap_err();
+        let why = run_arguments(&json!({ "start": state, "servers": 5 }).to_string()).unwrap_err();
         assert!(why.starts_with("The initial state has 3 servers"), "{why}");
     }
 
     #[test]
     fn seeds_of_any_kind_are_read_exactly_or_refused() {
-        let seed_of = |json: &str| beginning(&format!("{{\"seed\":{json}}}")).map(|asked| asked.setup.seed.0);
+        let seed_of =
+            |json: &str| run_arguments(&format!("{{\"seed\":{json}}}")).map(|asked| asked.setup.seed.0);
         assert_eq!(seed_of("\"18446744073709551615\""), Ok(u64::MAX));
         assert_eq!(seed_of("9007199254740991"), Ok(SAFE_MAX));
         for (text, words) in [
@@ -445,7 +451,7 @@ mod tests {
             ("", "not a setup"),
         ];
         for (text, words) in table {
-            let why = beginning(text).unwrap_err();
+            let why = run_arguments(text).unwrap_err();
             assert!(why.contains(words), "{text}: {why}");
         }
     }

@@ -4,13 +4,16 @@
 use super::args;
 use crate::i18n::say;
 use crate::json;
-use crate::sim::{Action, Event, Options};
-use crate::timeline::{Recording, RecordingError, Run, Target, Timeline};
+use crate::sim::{Action, Event, SimOptions};
+use crate::timeline::{Recording, RecordingError, Run, SeekTarget, Timeline};
 use js_sys::{BigInt, Error, JSON, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
+
+#[doc(hidden)]
+pub use crate::compat::bridge::*;
 
 /// The error codes:
 ///
@@ -25,7 +28,7 @@ pub const CODES: [&str; 5] = ["BAD_ARGUMENT", "REFUSED", "BAD_RECORDING", "TOO_L
 pub const EVENTS_MAX: usize = 1000;
 
 /// The result of an API call: a value, or an error with a `code`.
-pub type Answer = Result<JsValue, JsValue>;
+pub type JsResult = Result<JsValue, JsValue>;
 
 /// Creates a JavaScript `WavetankError` with a `code` and a `message`.
 #[must_use]
@@ -41,7 +44,7 @@ pub fn error(code: &str, message: &str) -> JsValue {
 ///
 /// # Errors
 /// `NO_VALUE`, when JavaScript has no such value.
-pub fn plain(value: &impl Serialize) -> Answer {
+pub fn plain(value: &impl Serialize) -> JsResult {
     let no_value = |why: String| error("NO_VALUE", &why);
     let value = json::value_of(value).map_err(|why| no_value(why.to_string()))?;
     value.serialize(&Serializer::json_compatible()).map_err(|why| no_value(why.to_string()))
@@ -76,7 +79,7 @@ pub fn json(value: &JsValue) -> String {
 ///
 /// # Errors
 /// `BAD_ARGUMENT`.
-pub fn action(value: &JsValue, options: &Options) -> Result<Action, JsValue> {
+pub fn action(value: &JsValue, options: &SimOptions) -> Result<Action, JsValue> {
     args::action(&json(value), options).map_err(|why| error("BAD_ARGUMENT", &why))
 }
 
@@ -93,9 +96,9 @@ pub fn recording(value: &JsValue) -> Result<Recording, JsValue> {
 ///
 /// # Errors
 /// `BAD_ARGUMENT`; `REFUSED`, when the target is beyond the run's end.
-pub fn target(value: &JsValue, timeline: &Timeline) -> Result<Target, JsValue> {
+pub fn target(value: &JsValue, timeline: &Timeline) -> Result<SeekTarget, JsValue> {
     let to = args::target(&json(value)).map_err(|why| error("BAD_ARGUMENT", &why))?;
-    args::has_come_to(to, timeline).map(|()| to).map_err(|why| error("REFUSED", &why))
+    args::check_reached(to, timeline).map(|()| to).map_err(|why| error("REFUSED", &why))
 }
 
 /// Converts a recording's error to a JavaScript error.
@@ -108,7 +111,7 @@ pub fn bad_recording(why: RecordingError) -> JsValue {
 ///
 /// # Errors
 /// `BAD_ARGUMENT`, when `from` is not a valid event ID.
-pub fn events(run: &Run, from: &JsValue, most: usize) -> Answer {
+pub fn events(run: &Run, from: &JsValue, most: usize) -> JsResult {
     let from = if from.is_undefined() { 0.0 } else { number(from, "from", 0.0, 9e15)? };
     let kept = run.events().iter().filter(|event| event.id.0 as f64 >= from).take(most);
     plain(&kept.map(AsRef::as_ref).collect::<Vec<&Event>>())

@@ -1,17 +1,17 @@
 //! The WebAssembly class behind the npm package's `Simulation` (`crates/js/npm/simulation.js`).
 //! `crates/js/npm/simulation.d.ts` documents its methods for users.
 
-use super::args::{self, Beginning};
-use super::bridge::{self, Answer, bad_recording, error, json, number, plain};
-use super::failure::Noted;
+use super::args::{self, RunArguments};
+use super::bridge::{self, JsResult, bad_recording, error, json, number, plain};
+use super::panic_report::PanicRecording;
 use super::reach;
-use crate::check::goal::{Goal, GoalError, Lookout};
-use crate::explain::{self, Scene, Sentence, sentence};
-use crate::i18n::{Said, say};
+use crate::check::goal::{Goal, GoalMonitor, GoalParseError};
+use crate::explain::{self, EventSentence, TraceContext, sentence};
+use crate::i18n::{LocalizedText, say};
 use crate::sim::{Action, Event};
 use crate::timeline::{
-    Actor, DigestMark, Document, EVENTS_MAX, Place, RUN_US_MAX, Recording, RecordingError, SEMANTICS, Stamp,
-    Standing, State, Target, Timeline,
+    DigestMark, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, ReplayStatus, RunDocument, RunDriver,
+    RunPosition, RunStateDump, RunTimestamp, SEMANTICS, SeekTarget, Timeline,
 };
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -27,56 +27,62 @@ const CONTEXT: u64 = 2000;
 #[wasm_bindgen]
 pub struct Core {
     timeline: Timeline,
-    noted: Noted,
+    noted: PanicRecording,
     /// Set if an opened recording replays differently than it was recorded.
-    differs: Option<Differently>,
+    differs: Option<DivergenceReport>,
 }
 
 /// Tells JavaScript callers that a recording replays differently in this version, and where.
 #[derive(Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Differently {
+struct DivergenceReport {
     sentence: String,
     /// The version of the simulator's behaviour that made the recording.
     semantics: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
-    same_until: Option<Spot>,
+    same_until: Option<JsRunPosition>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    by: Option<Spot>,
+    by: Option<JsRunPosition>,
 }
 
 /// A position in a run, as an event count and a time.
 #[derive(Clone, Serialize)]
-struct Spot {
+struct JsRunPosition {
     events: u64,
     ms: f64,
 }
 
-impl Differently {
+impl DivergenceReport {
     /// Returns the report for the current branch, or `None` if there is nothing to report.
-    fn of(timeline: &Timeline) -> Option<Differently> {
-        let standing = timeline.branch().standing();
-        let semantics = timeline.branch().made_by();
+    fn of(timeline: &Timeline) -> Option<DivergenceReport> {
+        let standing = timeline.branch().replay_status();
+        let semantics = timeline.branch().recorded_semantics();
         let places = match standing {
-            Standing::Differs(differs) => Some((differs.same_until, differs.by)),
+            ReplayStatus::Differs(differs) => Some((differs.same_until, differs.by)),
             _ => None,
         };
-        let spot = |Place { events, at_us }: Place| Spot { events, ms: at_us as f64 / 1000.0 };
+        let spot =
+            |RunPosition { events, at_us }: RunPosition| JsRunPosition { events, ms: at_us as f64 / 1000.0 };
         let (same_until, by) = places.map(|(same_until, by)| (spot(same_until), spot(by))).unzip();
-        Some(Differently { sentence: explain::standing(standing, semantics)?, semantics, same_until, by })
+        Some(DivergenceReport {
+            sentence: explain::describe_replay_status(standing, semantics)?,
+            semantics,
+            same_until,
+            by,
+        })
     }
 }
 
 #[wasm_bindgen]
 impl Core {
-    /// Creates a run from the arguments that [`args::beginning`] accepts.
+    /// Creates a run from the arguments that [`args::run_arguments`] accepts.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
     #[wasm_bindgen(constructor)]
     pub fn new(setup: &JsValue) -> Result<Core, JsValue> {
         let bad = |why: String| error("BAD_ARGUMENT", &why);
-        let Beginning { setup, start } = args::beginning(&json(setup)).map_err(bad)?;
+        let RunArguments { setup, start } = args::run_arguments(&json(setup)).map_err(bad)?;
         Timeline::new(&setup, start).map(Core::of).map_err(|why| bad(why.to_string()))
     }
 
@@ -87,19 +93,19 @@ impl Core {
     pub fn from(source: &JsValue) -> Result<Core, JsValue> {
         let text = source.as_string().unwrap_or_else(|| json(source));
         let bad = |why: String| error("BAD_RECORDING", &why);
-        let document = Document::from_text(&text).map_err(|why| bad(why.to_string()))?;
+        let document = RunDocument::from_text(&text).map_err(|why| bad(why.to_string()))?;
         let mut timeline = Timeline::open(&document).map_err(bad_recording)?;
 
-        let to = document.open.events.map_or(Target::End, Target::Events);
+        let to = document.open.events.map_or(SeekTarget::End, SeekTarget::Events);
         // Replay a recording from another version to its end first, to learn whether it diverges.
-        let first = (timeline.branch().standing() == Standing::Open).then_some(Target::End);
+        let first = (timeline.branch().replay_status() == ReplayStatus::Open).then_some(SeekTarget::End);
         for to in first.into_iter().chain([to]) {
             if !timeline.seek(to, EVENTS_MAX) {
                 return Err(bad_recording(RecordingError::TooManyEvents(EVENTS_MAX)));
             }
         }
 
-        let differs = Differently::of(&timeline);
+        let differs = DivergenceReport::of(&timeline);
         Ok(Core { differs, ..Core::of(timeline) })
     }
 
@@ -107,7 +113,7 @@ impl Core {
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
-    pub fn reach(state: &JsValue, limits: &JsValue) -> Answer {
+    pub fn reach(state: &JsValue, limits: &JsValue) -> JsResult {
         let bad = |why: String| error("BAD_ARGUMENT", &why);
         let text = state.as_string().ok_or_else(|| bad(say!("error-not-a-state").into()))?;
         plain(&reach::reach(&text, &json(limits)).map_err(bad)?)
@@ -117,13 +123,13 @@ impl Core {
     ///
     /// # Errors
     /// `NO_VALUE`.
-    pub fn objections(&self) -> Answer {
+    pub fn objections(&self) -> JsResult {
         plain(&reach::objections(self.timeline.run().start()))
     }
 
     fn of(timeline: Timeline) -> Core {
         let recording = Recording { semantics: SEMANTICS, ..timeline.recording().clone() };
-        let noted = Noted::begin(recording);
+        let noted = PanicRecording::begin(recording);
         Core { timeline, noted, differs: None }
     }
 
@@ -131,7 +137,7 @@ impl Core {
     ///
     /// # Errors
     /// `NO_VALUE`.
-    pub fn differs(&self) -> Answer {
+    pub fn differs(&self) -> JsResult {
         plain(&self.differs)
     }
 
@@ -155,7 +161,7 @@ impl Core {
     /// `BAD_ARGUMENT`; `REFUSED`, when the action would have no effect.
     pub fn act(&mut self, action: &JsValue) -> Result<f64, JsValue> {
         let action = bridge::action(action, self.timeline.run().world().options())?;
-        self.note(&action);
+        self.record_action(&action);
         match self.timeline.act(action) {
             Ok(event) => Ok(event.0 as f64),
             Err(refusal) => Err(error("REFUSED", &say!("error-refused", why = refusal.said()).to_string())),
@@ -168,7 +174,7 @@ impl Core {
     /// `REFUSED`, when the run would exceed its maximum length.
     pub fn step(&mut self) -> Result<Option<f64>, JsValue> {
         let Some(next_us) = self.timeline.next_us() else { return Ok(None) };
-        self.pass(next_us)?;
+        self.prepare_advance(next_us)?;
         let event = self.timeline.run().world().events();
         Ok(self.timeline.step().then_some(event as f64))
     }
@@ -179,7 +185,7 @@ impl Core {
     /// `BAD_ARGUMENT`; `REFUSED`, when the run would exceed its maximum length.
     #[wasm_bindgen(js_name = runFor)]
     pub fn run_for(&mut self, ms: &JsValue) -> Result<f64, JsValue> {
-        let until_us = self.moment_in(ms, "ms")?;
+        let until_us = self.time_after(ms, "ms")?;
         while self.step_by(until_us)? {}
         Ok(self.now_ms())
     }
@@ -189,7 +195,7 @@ impl Core {
     /// # Errors
     /// `BAD_ARGUMENT`.
     pub fn after(&self, ms: &JsValue) -> Result<f64, JsValue> {
-        Ok(self.moment_in(ms, "withinMs")? as f64 / 1000.0)
+        Ok(self.time_after(ms, "withinMs")? as f64 / 1000.0)
     }
 
     /// Processes the next event if it is due by `until_ms`, and otherwise advances to that time. Returns
@@ -208,11 +214,11 @@ impl Core {
     /// `BAD_ARGUMENT`; `REFUSED`, when the run would exceed its maximum length.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&mut self, goal: &JsValue, within_ms: &JsValue) -> Result<bool, JsValue> {
-        let until_us = self.moment_in(within_ms, "withinMs")?;
+        let until_us = self.time_after(within_ms, "withinMs")?;
 
-        let mut lookout = Lookout::new(self.goal(goal)?);
+        let mut lookout = GoalMonitor::new(self.goal(goal)?);
         loop {
-            if lookout.look(&(self.timeline.run().world(), self.timeline.run().checker())) {
+            if lookout.observe(&(self.timeline.run().world(), self.timeline.run().checker())) {
                 return Ok(true);
             }
             if !self.step_by(until_us)? {
@@ -225,15 +231,15 @@ impl Core {
     ///
     /// # Errors
     /// `NO_VALUE`.
-    pub fn state(&self) -> Answer {
-        plain(&State::of(self.timeline.run()))
+    pub fn state(&self) -> JsResult {
+        plain(&RunStateDump::of(self.timeline.run()))
     }
 
     /// Returns at most `limit` events, starting at the ID `from`.
     ///
     /// # Errors
     /// `BAD_ARGUMENT`.
-    pub fn events(&self, from: &JsValue, limit: &JsValue) -> Answer {
+    pub fn events(&self, from: &JsValue, limit: &JsValue) -> JsResult {
         let from = number(from, "from", 0.0, EVENT_MAX)? as u64;
         let limit = match limit.is_undefined() {
             true => bridge::EVENTS_MAX,
@@ -248,7 +254,7 @@ impl Core {
     ///
     /// # Errors
     /// `NO_VALUE`.
-    pub fn check(&self) -> Answer {
+    pub fn check(&self) -> JsResult {
         plain(&self.timeline.run().violations())
     }
 
@@ -264,16 +270,16 @@ impl Core {
     ///
     /// # Errors
     /// `BAD_ARGUMENT`, when there is no such event.
-    pub fn claims(&self, event: &JsValue) -> Answer {
+    pub fn claims(&self, event: &JsValue) -> JsResult {
         plain(&self.told(event)?.claims)
     }
 
-    fn told(&self, event: &JsValue) -> Result<Sentence, JsValue> {
+    fn told(&self, event: &JsValue) -> Result<EventSentence, JsValue> {
         let id = number(event, "event", 0.0, EVENT_MAX)? as u64;
         let world = self.timeline.run().world();
         let to = world.events().min(id + 1);
         let trace = self.timeline.trace(id.saturating_sub(CONTEXT), to, CONTEXT as usize + 1).into();
-        let scene = Scene { servers: world.servers().len() as u8, trace: &trace };
+        let scene = TraceContext { servers: world.servers().len() as u8, trace: &trace };
 
         match trace.back() {
             Some(event) if event.id.0 == id => Ok(sentence(event, scene)),
@@ -294,7 +300,7 @@ impl Core {
     ///
     /// # Errors
     /// `NO_VALUE`.
-    pub fn recording(&self) -> Answer {
+    pub fn recording(&self) -> JsResult {
         plain(&self.timeline.run().recording())
     }
 
@@ -304,7 +310,7 @@ impl Core {
     /// `TOO_LONG`.
     pub fn link(&self) -> Result<String, JsValue> {
         let run = self.timeline.run();
-        let mut document = Document::of(run.recording());
+        let mut document = RunDocument::of(run.recording());
 
         let events = run.world().events();
         let all = self.timeline.document();
@@ -331,7 +337,7 @@ impl Core {
     /// `BAD_ARGUMENT`.
     pub fn rewind(&mut self, ms: &JsValue) -> Result<f64, JsValue> {
         let back_us = (number(ms, "ms", 0.0, MS_MAX)? * 1000.0).round() as u64;
-        self.go_to(Target::Time(self.timeline.run().world().now_us().saturating_sub(back_us)));
+        self.go_to(SeekTarget::Time(self.timeline.run().world().now_us().saturating_sub(back_us)));
         Ok(self.now_ms())
     }
 
@@ -348,21 +354,21 @@ impl Core {
     /// # Panics
     /// Always.
     pub fn fail(&mut self) {
-        self.noted.pass(self.timeline.run().stamp());
+        self.noted.extend_to(self.timeline.run().stamp());
         panic!("it was asked to");
     }
 }
 
 impl Core {
     /// The time that is `ms` milliseconds from now, in microseconds, if a run can go on for so long.
-    fn moment_in(&self, ms: &JsValue, name: &str) -> Result<u64, JsValue> {
+    fn time_after(&self, ms: &JsValue, name: &str) -> Result<u64, JsValue> {
         let ms = number(ms, name, 0.0, MS_MAX)?;
         let until_us = self.timeline.run().world().now_us() + (ms * 1000.0).round() as u64;
-        self.may_pass(until_us).map(|()| until_us)
+        self.check_run_limits(until_us).map(|()| until_us)
     }
 
-    fn may_pass(&self, until_us: u64) -> Result<(), JsValue> {
-        let refused = |words: Said| Err(error("REFUSED", &words.to_string()));
+    fn check_run_limits(&self, until_us: u64) -> Result<(), JsValue> {
+        let refused = |words: LocalizedText| Err(error("REFUSED", &words.to_string()));
         if until_us > RUN_US_MAX {
             return refused(say!(
                 "error-run-too-far",
@@ -377,29 +383,29 @@ impl Core {
     }
 
     /// Checks that the run may advance to `until_us`, and records that time for the panic report.
-    fn pass(&self, until_us: u64) -> Result<(), JsValue> {
-        self.may_pass(until_us)?;
-        self.noted.pass(Stamp { at_us: until_us, k: u32::MAX });
+    fn prepare_advance(&self, until_us: u64) -> Result<(), JsValue> {
+        self.check_run_limits(until_us)?;
+        self.noted.extend_to(RunTimestamp { at_us: until_us, k: u32::MAX });
         Ok(())
     }
 
     /// Records an action for the panic report, before it is performed.
-    fn note(&mut self, action: &Action) {
+    fn record_action(&mut self, action: &Action) {
         if !self.timeline.is_at_end() {
             // An action in the past starts a branch, which drops the later actions.
-            self.noted = Noted::begin(self.timeline.run().recording());
+            self.noted = PanicRecording::begin(self.timeline.run().recording());
         }
         self.noted.act(self.timeline.run().stamp(), action.clone());
     }
 
-    fn go_to(&mut self, to: Target) {
+    fn go_to(&mut self, to: SeekTarget) {
         // The loop ends, because the target lies within what was already simulated.
         while !self.timeline.seek(to, EVENTS_MAX) {}
     }
 
     fn step_by(&mut self, until_us: u64) -> Result<bool, JsValue> {
         let next_us = self.timeline.next_us().filter(|next_us| *next_us <= until_us);
-        self.pass(next_us.unwrap_or(until_us))?;
+        self.prepare_advance(next_us.unwrap_or(until_us))?;
         match next_us {
             Some(_) => drop(self.timeline.step()),
             None => self.timeline.run_until(until_us),
@@ -412,7 +418,7 @@ impl Core {
         let text = goal.as_string().ok_or_else(|| bad(say!("error-goal-type").into()))?;
         let goal: Goal = text
             .parse()
-            .map_err(|why: GoalError| bad(say!("error-not-a-goal", why = why.to_string()).into()))?;
+            .map_err(|why: GoalParseError| bad(say!("error-not-a-goal", why = why.to_string()).into()))?;
         let servers = self.timeline.run().world().servers().len() as u8;
         goal.fits(servers).map_err(|why| bad(say!("error-goal-does-not-fit", why).into()))?;
         Ok(goal)

@@ -1,15 +1,17 @@
 //! Lets the npm package's command line check lessons, and make the students' copies for a course.
 
-use super::bridge::{Answer, plain};
+use super::bridge::{JsResult, plain};
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
-use wavetank_learn::learn::lesson::{Flaw, TEXT_MAX, judge_presented, parse_presented, without_solutions};
+use wavetank_learn::learn::lesson::{
+    LessonError, TEXT_MAX, judge_presented, parse_presented, without_solutions,
+};
 
 /// The result of checking a lesson: its errors, or else its metadata and the text to publish.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Checked {
+struct CheckedLesson {
     flaws: Vec<(usize, String)>,
     text: String,
     has_solutions: bool,
@@ -22,10 +24,10 @@ struct Checked {
 
 /// Checks the lesson in a file's bytes.
 #[wasm_bindgen(js_name = checkLesson)]
-pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> Answer {
-    let refused = |flaws: Vec<Flaw>| Checked {
+pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> JsResult {
+    let refused = |flaws: Vec<LessonError>| CheckedLesson {
         flaws: flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect(),
-        ..Checked::default()
+        ..CheckedLesson::default()
     };
     plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
 }
@@ -36,8 +38,8 @@ pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
     import::text(bytes, bytes_max).ok()
 }
 
-fn checked(bytes: &[u8], is_assignment: bool) -> Result<Checked, Vec<Flaw>> {
-    let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![Flaw { line: 1, what }])?;
+fn checked(bytes: &[u8], is_assignment: bool) -> Result<CheckedLesson, Vec<LessonError>> {
+    let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
     let (lesson, presentation) = parse_presented(&text)?;
     let flaws = judge_presented(&lesson, &presentation);
     if !flaws.is_empty() {
@@ -48,7 +50,7 @@ fn checked(bytes: &[u8], is_assignment: bool) -> Result<Checked, Vec<Flaw>> {
     // List the pictures of the published text, since a removed solution may have had some.
     let (_, published) = parse_presented(&text)?;
     let pictures = published.steps.iter().flat_map(|step| &step.pictures);
-    Ok(Checked {
+    Ok(CheckedLesson {
         flaws: Vec::new(),
         text,
         has_solutions: !published.is_assignment

@@ -7,7 +7,7 @@
 //! # Example
 //!
 //! ```
-//! use wavetank_sim::sim::{Action, Options};
+//! use wavetank_sim::sim::{Action, SimOptions};
 //!
 //! let action = wavetank_js::args::action(r#"{ "crash": "S2" }"#, &Options::default());
 //! assert!(matches!(action, Ok(Action::Crash { server }) if server.to_string() == "S2"));
@@ -18,15 +18,12 @@ pub mod args;
 pub mod bridge;
 #[cfg(feature = "npm")]
 pub mod class;
-#[cfg(feature = "npm")]
-mod failure;
+mod compat;
 #[cfg(feature = "npm")]
 mod lessons;
+#[cfg(feature = "npm")]
+mod panic_report;
 pub mod reach;
-
-// Its name in version 0.1.
-#[doc(hidden)]
-pub use args as asked;
 
 use wavetank_base::{i18n, json, spelling};
 use wavetank_explore as explore;
@@ -34,3 +31,6 @@ use wavetank_raft as raft;
 use wavetank_sim::{sim, timeline};
 #[cfg(feature = "npm")]
 use {wavetank_explain::explain, wavetank_sim::check};
+
+#[doc(hidden)]
+pub use compat::root::*;

@@ -1,13 +1,19 @@
 //! Tells JavaScript programs whether Raft can reach a given cluster state: with a run that leads there, or
 //! the reasons why none can.
 
-use crate::explore::{self, Bound, Bounds, Ended, Found, Gesture, Grain, Search, advice};
-use crate::i18n::{Said, say};
+use crate::explore::{
+    self, BoundKind, Granularity, SearchBounds, SearchConfig, SearchResult, SearchStep, StopReason,
+    suggest_bounds,
+};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::Rules;
-use crate::sim::notation::{self, Pattern};
+use crate::sim::notation::{self, StatePattern};
 use crate::spelling::shortened;
-use crate::timeline::{Recording, Run, Start};
+use crate::timeline::{Recording, Run, StartState};
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::compat::reach::*;
 
 /// The default limit on the states that a search explores.
 const STATES: u64 = 500_000;
@@ -23,7 +29,7 @@ const HIGHEST: u64 = 1000;
 /// The caller's bounds on the search. Missing ones have defaults.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct Limits {
+struct ReachLimits {
     terms: Option<u64>,
     logs: Option<u64>,
     restarts: Option<u8>,
@@ -33,7 +39,7 @@ struct Limits {
 
 /// The result of searching for a run that reaches a state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Reached {
+pub struct ReachabilityResult {
     /// The run that reaches the state, if one was found.
     pub recording: Option<Recording>,
     /// A description of each step of that run.
@@ -46,9 +52,10 @@ pub struct Reached {
 
 /// Returns the known reasons why Raft can't reach the initial state `start`.
 #[must_use]
-pub fn objections(start: &Start) -> Vec<String> {
+pub fn objections(start: &StartState) -> Vec<String> {
     let Some(text) = start.shorthand() else { return Vec::new() };
-    Pattern::parse(text).map_or_else(|_| Vec::new(), |pattern| sentences(&pattern.objections_at_any_size()))
+    StatePattern::parse(text)
+        .map_or_else(|_| Vec::new(), |pattern| sentences(&pattern.objections_at_any_size()))
 }
 
 fn sentences(all: &[impl ToString]) -> Vec<String> {
@@ -65,61 +72,69 @@ fn sentences(all: &[impl ToString]) -> Vec<String> {
 ///
 /// # Errors
 /// A sentence that says what is wrong with the state or the limits.
-pub fn reach(state: &str, limits: &str) -> Result<Reached, String> {
-    let pattern = Pattern::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
-    let limits: Limits = serde_json::from_str(limits).map_err(|why| {
+pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
+    let pattern =
+        StatePattern::parse(state).map_err(|why| String::from(say!("error-state-unreadable", why)))?;
+    let limits: ReachLimits = serde_json::from_str(limits).map_err(|why| {
         let why = why.to_string();
         let words = why.rsplit_once(" at line ").map_or(why.as_str(), |(words, _)| words);
         shortened(say!("error-limits-unreadable", why = words).into())
     })?;
     limits.check(&pattern.filled())?;
 
-    let explore::Answer { state: states, steps, objections, choices, .. } = explore::answer(&pattern);
-    let start = explore::fresh(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
+    let explore::ReachabilityAnswer { state: states, steps, objections, choices, .. } =
+        explore::check_reachability(&pattern);
+    let start = explore::new_manual_run(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
     let told = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
-    let reached = Reached {
+    let reached = ReachabilityResult {
         recording: None,
         steps: Vec::new(),
         objections: sentences(&objections),
         sentence: String::new(),
     };
     if !objections.is_empty() {
-        return Ok(Reached { sentence: told(format!("{}.", notation::unreachable())), ..reached });
+        return Ok(ReachabilityResult { sentence: told(format!("{}.", notation::unreachable())), ..reached });
     }
 
     let (gestures, sentence) = match steps {
         Some(gestures) => (gestures, say!("goal-run-constructed")),
         None => {
-            let search = within(&states, limits)?;
+            let search = bounded_search(&states, limits)?;
             let found = explore::search(&search, |_| true);
             let states = found.progress.states;
             match found.run.clone() {
                 Some(gestures) => (gestures, say!("goal-run-shortest", states)),
-                None => return Ok(Reached { sentence: told(not_found(&search, &found).into()), ..reached }),
+                None => {
+                    return Ok(ReachabilityResult {
+                        sentence: told(not_found(&search, &found).into()),
+                        ..reached
+                    });
+                }
             }
         }
     };
 
     let (recording, steps) = replayed(start, &states, &gestures)?;
-    Ok(Reached { recording: Some(recording), steps, sentence: told(sentence.into()), ..reached })
+    Ok(ReachabilityResult { recording: Some(recording), steps, sentence: told(sentence.into()), ..reached })
 }
 
 /// Replays the steps that a search found. Returns the recording, and a description of each step.
 fn replayed(
     start: Run,
-    states: &[notation::Shorthand],
-    gestures: &[Gesture],
+    states: &[notation::ServerShorthand],
+    gestures: &[SearchStep],
 ) -> Result<(Recording, Vec<String>), String> {
     let mut steps = Vec::new();
-    let run =
-        explore::arrive(start, states, Grain::Gesture, gestures, |_, step| steps.push(format!("{step}.")));
+    let run = explore::replay_to_state(start, states, Granularity::Gesture, gestures, |_, step| {
+        steps.push(format!("{step}."))
+    });
     let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
     Ok((run.recording(), steps))
 }
 
-impl Limits {
+impl ReachLimits {
     /// Checks that the limits are in range and allow the target state, even if no search will be needed.
-    fn check(self, states: &[notation::Shorthand]) -> Result<(), String> {
+    fn check(self, states: &[notation::ServerShorthand]) -> Result<(), String> {
         let (term, log) = explore::extent(states);
         let asked = [
             ("terms", self.terms, term, HIGHEST),
@@ -135,11 +150,11 @@ impl Limits {
 }
 
 /// Configures a search for `states` within the caller's limits.
-fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, String> {
-    let search = explore::search_for(states, Grain::Gesture)
+fn bounded_search(states: &[notation::ServerShorthand], limits: ReachLimits) -> Result<SearchConfig, String> {
+    let search = explore::search_for(states, Granularity::Gesture)
         .map_err(|why| String::from(say!("error-state-not-searchable", why)))?;
     let usual = search.bounds;
-    let bounds = Bounds {
+    let bounds = SearchBounds {
         term_max: limits.terms.unwrap_or(usual.term_max),
         log_max: limits.logs.unwrap_or(usual.log_max),
         restarts_max: limits.restarts.unwrap_or(usual.restarts_max),
@@ -147,20 +162,20 @@ fn within(states: &[notation::Shorthand], limits: Limits) -> Result<Search, Stri
         ..usual
     };
     let states_max = limits.states.unwrap_or(STATES);
-    Ok(Search { bounds, states_max, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, threads: 1, ..search })
+    Ok(SearchConfig { bounds, states_max, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, threads: 1, ..search })
 }
 
 /// Describes how far an unsuccessful search got, and what to try next.
-fn not_found(within: &Search, found: &Found) -> Said {
+fn not_found(within: &SearchConfig, found: &SearchResult) -> LocalizedText {
     let states = found.progress.states;
     let depth = found.progress.depth;
     let fields = fields(within, found);
     let advised = fields.is_some();
     let bounds = fields.unwrap_or_default();
     match found.ended {
-        Ended::Exhausted => say!("goal-no-run-within", states, advised, bounds),
-        Ended::Steps => say!("goal-no-run-of-steps", depth, states),
-        Ended::Memory => {
+        StopReason::Exhausted => say!("goal-no-run-within", states, advised, bounds),
+        StopReason::Steps => say!("goal-no-run-of-steps", depth, states),
+        StopReason::Memory => {
             say!("goal-no-run-in-memory", depth, states, mib = within.bytes_max >> 20, advised, bounds)
         }
         _ => say!("goal-no-run-of-states", depth, states, advised, bounds),
@@ -168,9 +183,9 @@ fn not_found(within: &Search, found: &Found) -> Said {
 }
 
 /// Formats the suggested bounds as fields of `limits`. Returns `None` if there is no suggestion.
-fn fields(within: &Search, found: &Found) -> Option<String> {
-    let field = |(bound, value): (Bound, u64)| format!("{}: {value}", bound.name());
-    let fields: Vec<String> = advice(within, found).into_iter().map(field).collect();
+fn fields(within: &SearchConfig, found: &SearchResult) -> Option<String> {
+    let field = |(bound, value): (BoundKind, u64)| format!("{}: {value}", bound.name());
+    let fields: Vec<String> = suggest_bounds(within, found).into_iter().map(field).collect();
     (!fields.is_empty()).then(|| fields.join(", "))
 }
 
@@ -182,16 +197,17 @@ mod tests {
     #[test]
     fn a_search_that_runs_out_of_memory_says_how_much_it_had() {
         let states = notation::parse("S1:L4 1234 / S2:F4 1234 / S3:F4 1234").unwrap();
-        let search = Search { bytes_max: 1 << 20, ..within(&states, Limits::default()).unwrap() };
+        let search =
+            SearchConfig { bytes_max: 1 << 20, ..bounded_search(&states, ReachLimits::default()).unwrap() };
         let why = not_found(&search, &explore::search(&search, |_| true)).to_string();
         assert!(why.replace('\u{a0}', " ").contains("Then the search ran out of memory (1 MiB, "), "{why}");
     }
 
     #[test]
     fn a_gesture_that_cannot_be_replayed_is_reported_as_a_bug() {
-        let start = explore::fresh(3, Rules::ALL_ON).unwrap();
+        let start = explore::new_manual_run(3, Rules::ALL_ON).unwrap();
         // A follower has no heartbeat timer.
-        let why = replayed(start, &[], &[Gesture::Beat(ServerId::new(1).unwrap())]).unwrap_err();
+        let why = replayed(start, &[], &[SearchStep::Beat(ServerId::new(1).unwrap())]).unwrap_err();
         assert!(why.starts_with("The run that was found cannot be replayed (S1"), "{why}");
     }
 }

@@ -1,14 +1,15 @@
 //! What a learner works with: typed commands ([`console`]), and lessons with their goals and grades ([`learn`]).
 //!
 //! ```
-//! use wavetank_learn::console::Shell;
+//! use wavetank_learn::console::ConsoleShell;
 //! use wavetank_sim::{sim::Setup, timeline::Run};
 //!
 //! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
-//! Shell::new().execute("crash S2", &mut run);
+//! ConsoleShell::new().execute("crash S2", &mut run);
 //! assert_eq!(run.world().servers().iter().filter(|server| server.up).count(), 2);
 //! ```
 
+mod compat;
 pub mod console;
 pub mod learn;
 

@@ -3,13 +3,13 @@
 //! This is not part of Raft. It clears fields that can't affect the future, and permutes server IDs for
 //! symmetry reduction.
 
-use super::config::{Change, Configuration};
+use super::config::{ConfigChange, Configuration};
 use super::message::Message;
 use super::node::Node;
 use super::options::Options;
-use super::persistence::{Durable, HardState, Write, Writes};
-use super::role::{Leadership, Mode, Role};
-use super::types::{Index, ServerId, ServerSet, Token};
+use super::persistence::{DiskWrite, DurableState, HardState, WriteTracker};
+use super::role::{LeaderState, ReplicationMode, Role};
+use super::types::{Index, ServerId, ServerSet, WriteToken};
 
 impl Node {
     /// Clears the fields that can't affect future behaviour, so that equivalent states compare equal. Write
@@ -17,7 +17,8 @@ impl Node {
     #[must_use]
     pub fn canonical(mut self) -> Node {
         if !self.is_writing() {
-            self.writes = Writes { durable_index: self.writes.durable_index, ..Writes::default() };
+            self.writes =
+                WriteTracker { durable_index: self.writes.durable_index, ..WriteTracker::default() };
         }
 
         let Options { window, check_quorum, .. } = self.options;
@@ -29,8 +30,8 @@ impl Node {
                     leadership.heard = ServerSet::EMPTY;
                 }
                 for progress in &mut leadership.progress {
-                    if window == 0 && !matches!(progress.mode, Mode::Snapshot { .. }) {
-                        progress.mode = Mode::default();
+                    if window == 0 && !matches!(progress.mode, ReplicationMode::Snapshot { .. }) {
+                        progress.mode = ReplicationMode::default();
                     }
                 }
             }
@@ -40,18 +41,18 @@ impl Node {
     }
 
     /// Renumbers the pending writes from 1. Returns the amount subtracted from each token, which the caller
-    /// must also subtract from the tokens that it holds ([`Write::token`]).
+    /// must also subtract from the tokens that it holds ([`DiskWrite::token`]).
     pub fn renumber_writes(&mut self) -> u64 {
         let writes = &mut self.writes;
         let shift = writes.durable.0;
         for token in [
             &mut writes.last,
-            &mut writes.last_hard,
+            &mut writes.last_hard_state,
             &mut writes.last_log,
-            &mut writes.last_cut,
+            &mut writes.last_truncation,
             &mut writes.durable,
         ] {
-            *token = Token(token.0.saturating_sub(shift));
+            *token = WriteToken(token.0.saturating_sub(shift));
         }
         shift
     }
@@ -61,7 +62,7 @@ impl Node {
     #[must_use]
     pub fn with_next(mut self, peer: ServerId, next: Index) -> Node {
         let last = self.log.last_index();
-        if let Some(leadership) = self.leading_mut() {
+        if let Some(leadership) = self.leadership_mut() {
             let progress = &mut leadership.progress[peer.slot()];
             progress.next = next.clamp(progress.matched.next(), last.next().max(progress.matched.next()));
         }
@@ -104,8 +105,8 @@ impl Node {
     }
 }
 
-impl Leadership {
-    fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Leadership {
+impl LeaderState {
+    fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> LeaderState {
         let mut renamed = self.clone();
         for (slot, id) in ServerId::first(self.progress.len() as u8).enumerate() {
             renamed.progress[names(id).slot()] = self.progress[slot];
@@ -129,17 +130,17 @@ impl Leadership {
     }
 }
 
-impl Change {
-    fn renamed(self, names: &impl Fn(ServerId) -> ServerId) -> Change {
+impl ConfigChange {
+    fn renamed(self, names: &impl Fn(ServerId) -> ServerId) -> ConfigChange {
         let all = |set: ServerSet| set.iter().map(names).collect::<ServerSet>();
         match self {
-            Change::Add(id) => Change::Add(names(id)),
-            Change::Learner(id) => Change::Learner(names(id)),
-            Change::Remove(id) => Change::Remove(names(id)),
-            Change::Joint { voters, learners, manual } => {
-                Change::Joint { voters: all(voters), learners: all(learners), manual }
+            ConfigChange::Add(id) => ConfigChange::Add(names(id)),
+            ConfigChange::Learner(id) => ConfigChange::Learner(names(id)),
+            ConfigChange::Remove(id) => ConfigChange::Remove(names(id)),
+            ConfigChange::Joint { voters, learners, manual } => {
+                ConfigChange::Joint { voters: all(voters), learners: all(learners), manual }
             }
-            Change::Leave => Change::Leave,
+            ConfigChange::Leave => ConfigChange::Leave,
         }
     }
 }
@@ -150,19 +151,19 @@ impl HardState {
     }
 }
 
-impl Durable {
+impl DurableState {
     /// See [`Node::renamed`].
     #[must_use]
-    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Durable {
-        Durable { hard: self.hard.renamed(names), ..self.clone() }
+    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> DurableState {
+        DurableState { hard: self.hard.renamed(names), ..self.clone() }
     }
 }
 
-impl Write {
+impl DiskWrite {
     /// See [`Node::renamed`].
     #[must_use]
-    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Write {
-        Write { hard: self.hard.map(|hard| hard.renamed(names)), ..self.clone() }
+    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> DiskWrite {
+        DiskWrite { hard: self.hard.map(|hard| hard.renamed(names)), ..self.clone() }
     }
 }
 

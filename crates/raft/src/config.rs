@@ -4,9 +4,12 @@
 //! configurations always overlap, so two disjoint groups can't each elect a leader in the same term.
 
 use super::types::{ServerId, ServerSet};
-use crate::i18n::{Arg, Said, say};
+use crate::i18n::{LocalizedText, TextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::compat::config::*;
 
 /// The members of the cluster, and which of them vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,7 +38,7 @@ fn is_empty(servers: &ServerSet) -> bool {
 /// A membership change that an administrator requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase", deny_unknown_fields)]
-pub enum Change {
+pub enum ConfigChange {
     /// Adds a voter, or promotes a learner (D4.1).
     Add(ServerId),
     /// Adds a learner, or demotes a voter (D4.2.1).
@@ -49,7 +52,7 @@ pub enum Change {
         /// The new learners.
         #[serde(default)]
         learners: ServerSet,
-        /// Whether the joint configuration stays until [`Change::Leave`] is requested.
+        /// Whether the joint configuration stays until [`ConfigChange::Leave`] is requested.
         #[serde(default)]
         manual: bool,
     },
@@ -60,7 +63,7 @@ pub enum Change {
 /// Why a membership change is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum ChangeError {
+pub enum ConfigChangeError {
     /// The configuration would stay the same.
     NoChange,
     /// No voter would remain.
@@ -73,21 +76,21 @@ pub enum ChangeError {
     Both,
 }
 
-impl ChangeError {
+impl ConfigChangeError {
     /// Returns the reason as a translatable clause without a full stop.
     #[must_use]
-    pub fn said(self) -> Said {
+    pub fn said(self) -> LocalizedText {
         match self {
-            ChangeError::NoChange => say!("cannot-change-nothing"),
-            ChangeError::NoVoters => say!("cannot-change-without-voters"),
-            ChangeError::Joint => say!("cannot-change-when-joint"),
-            ChangeError::NotJoint => say!("cannot-leave-joint"),
-            ChangeError::Both => say!("cannot-vote-and-learn"),
+            ConfigChangeError::NoChange => say!("cannot-change-nothing"),
+            ConfigChangeError::NoVoters => say!("cannot-change-without-voters"),
+            ConfigChangeError::Joint => say!("cannot-change-when-joint"),
+            ConfigChangeError::NotJoint => say!("cannot-leave-joint"),
+            ConfigChangeError::Both => say!("cannot-vote-and-learn"),
         }
     }
 }
 
-impl fmt::Display for ChangeError {
+impl fmt::Display for ConfigChangeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.said().fmt(f)
     }
@@ -147,20 +150,25 @@ impl Configuration {
     ///
     /// # Errors
     /// If the change is invalid for this configuration.
-    pub fn changed_by(&self, change: Change) -> Result<Configuration, ChangeError> {
+    pub fn changed_by(&self, change: ConfigChange) -> Result<Configuration, ConfigChangeError> {
         match change {
-            Change::Leave => self.left(),
-            _ if self.is_joint() => Err(ChangeError::Joint),
-            Change::Add(id) => self.with_one(id, true, false),
-            Change::Learner(id) => self.with_one(id, false, true),
-            Change::Remove(id) => self.with_one(id, false, false),
-            Change::Joint { voters, learners, manual } => self.joint(voters, learners, !manual),
+            ConfigChange::Leave => self.exit_joint(),
+            _ if self.is_joint() => Err(ConfigChangeError::Joint),
+            ConfigChange::Add(id) => self.change_one_server(id, true, false),
+            ConfigChange::Learner(id) => self.change_one_server(id, false, true),
+            ConfigChange::Remove(id) => self.change_one_server(id, false, false),
+            ConfigChange::Joint { voters, learners, manual } => self.enter_joint(voters, learners, !manual),
         }
     }
 
     /// Makes one server a voter, a learner or neither. At most one voter differs, so the old and the new
     /// majorities overlap (D4.1).
-    fn with_one(&self, id: ServerId, is_voter: bool, is_learner: bool) -> Result<Configuration, ChangeError> {
+    fn change_one_server(
+        &self,
+        id: ServerId,
+        is_voter: bool,
+        is_learner: bool,
+    ) -> Result<Configuration, ConfigChangeError> {
         let mut new = *self;
         new.voters.remove(id);
         new.learners.remove(id);
@@ -171,38 +179,38 @@ impl Configuration {
         if is_learner {
             new.learners.insert(id);
         }
-        new.checked(self)
+        new.validate_change_from(self)
     }
 
     /// Returns C_old,new, in which decisions need majorities of both the old and the new voters (§6).
-    fn joint(
+    fn enter_joint(
         &self,
         voters: ServerSet,
         learners: ServerSet,
         auto_leave: bool,
-    ) -> Result<Configuration, ChangeError> {
+    ) -> Result<Configuration, ConfigChangeError> {
         if !voters.and(learners).is_empty() {
-            return Err(ChangeError::Both);
+            return Err(ConfigChangeError::Both);
         }
 
-        Configuration { voters, learners, ..*self }.checked(self)?;
+        Configuration { voters, learners, ..*self }.validate_change_from(self)?;
         Ok(Configuration { voters, outgoing: self.voters, learners, auto_leave })
     }
 
     /// Returns C_new, in which the old voters no longer count (§6).
-    fn left(&self) -> Result<Configuration, ChangeError> {
+    fn exit_joint(&self) -> Result<Configuration, ConfigChangeError> {
         if !self.is_joint() {
-            return Err(ChangeError::NotJoint);
+            return Err(ConfigChangeError::NotJoint);
         }
         Ok(Configuration { outgoing: ServerSet::EMPTY, auto_leave: false, ..*self })
     }
 
-    fn checked(self, old: &Configuration) -> Result<Configuration, ChangeError> {
+    fn validate_change_from(self, old: &Configuration) -> Result<Configuration, ConfigChangeError> {
         if self == *old {
-            return Err(ChangeError::NoChange);
+            return Err(ConfigChangeError::NoChange);
         }
         if self.voters.is_empty() {
-            return Err(ChangeError::NoVoters);
+            return Err(ConfigChangeError::NoVoters);
         }
         Ok(self)
     }
@@ -211,11 +219,11 @@ impl Configuration {
 impl Configuration {
     /// Returns a short translatable description, such as `{S1, S2, S3}`.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn said(&self) -> LocalizedText {
         let set = |servers: ServerSet| servers.to_string();
         let voters = match self.is_joint() {
             true => say!("property-joint-voters", new = set(self.voters), old = set(self.outgoing)).into(),
-            false => Arg::Name(set(self.voters)),
+            false => TextArgument::Name(set(self.voters)),
         };
         match self.learners.is_empty() {
             true => say!("property-voters", voters),
@@ -230,26 +238,26 @@ impl fmt::Display for Configuration {
     }
 }
 
-impl From<Configuration> for Arg {
-    fn from(configuration: Configuration) -> Arg {
-        Arg::Said(configuration.said())
+impl From<Configuration> for TextArgument {
+    fn from(configuration: Configuration) -> TextArgument {
+        TextArgument::Said(configuration.said())
     }
 }
 
-impl fmt::Display for Change {
+impl fmt::Display for ConfigChange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Change::Add(id) => write!(f, "add {id}"),
-            Change::Learner(id) => write!(f, "learner {id}"),
-            Change::Remove(id) => write!(f, "remove {id}"),
-            Change::Joint { voters, learners, manual } => {
+            ConfigChange::Add(id) => write!(f, "add {id}"),
+            ConfigChange::Learner(id) => write!(f, "learner {id}"),
+            ConfigChange::Remove(id) => write!(f, "remove {id}"),
+            ConfigChange::Joint { voters, learners, manual } => {
                 write!(f, "joint {voters}")?;
                 if !learners.is_empty() {
                     write!(f, " learners {learners}")?;
                 }
                 f.write_str(if *manual { " manual" } else { "" })
             }
-            Change::Leave => f.write_str("leave"),
+            ConfigChange::Leave => f.write_str("leave"),
         }
     }
 }

@@ -4,23 +4,23 @@
 //! PreVote (D9.6), leader stickiness (D4.2.3), TimeoutNow (D3.10) and CheckQuorum (D6.2).
 
 use super::interface::Effect;
-use super::message::Body;
-use super::node::{Node, Step};
+use super::message::MessageBody;
+use super::node::{Node, StepContext};
 use super::options::Options;
 use super::quorum;
-use super::role::{Leadership, Lease, Progress, Role};
-use super::rules::{Observer, Rule};
+use super::role::{FollowerProgress, LeaderState, Lease, Role};
+use super::rules::{GuardObserver, Rule};
 use super::types::{Index, MAX_SERVERS, ServerId, ServerSet, Term, Timer};
 use super::{Entry, Payload};
 
 // Figure 2, rules for candidates.
 impl Node {
     /// Starts an election, because no leader has been heard for an election timeout (§5.2).
-    pub(super) fn stand_for_election<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn on_election_timeout<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         if self.is_leader() {
             return;
         }
-        if !self.may_stand() {
+        if !self.may_start_election() {
             // Forget the silent leader, or two servers could redirect clients to each other for ever (D6.2).
             if let Role::Follower { leader } = &mut self.role {
                 *leader = None;
@@ -35,13 +35,13 @@ impl Node {
             self.set_election_timer(step);
             return;
         }
-        self.stop_withholding(step);
+        self.stop_withholding_vote(step);
 
-        let next_term = self.term.next();
-        if self.options.pre_vote && step.enforces(Rule::PreVote, self.term, next_term) {
-            self.ask_before_standing(step);
+        let next_term = self.current_term.next();
+        if self.options.pre_vote && step.enforces(Rule::PreVote, self.current_term, next_term) {
+            self.become_pre_candidate(step);
         } else {
-            self.stand(false, step);
+            self.become_candidate(false, step);
         }
     }
 
@@ -50,52 +50,57 @@ impl Node {
     /// Learners (D4.2.1) and servers outside the cluster start no election. But a server that is being removed
     /// may be needed until its removal is committed (D4.2.2). After a restart it knows little about what is
     /// committed, so every configuration from commitIndex on counts.
-    fn may_stand(&self) -> bool {
-        let mut configurations = self.log.configurations_from(self.commit).chain([&self.configuration]);
+    fn may_start_election(&self) -> bool {
+        let mut configurations = self.log.configurations_from(self.commit_index).chain([&self.configuration]);
         let is_voter = configurations.any(|configuration| configuration.all_voters().contains(self.id));
 
         // A peer may claim any term, even the largest, which can't be incremented.
-        is_voter && self.term < Term(u64::MAX)
+        is_voter && self.current_term < Term(u64::MAX)
     }
 
     /// Starts a new term, votes for itself, and sends RequestVote to the other voters (§5.2).
     ///
     /// `transfer` is true if the leader asked for this election (D3.10).
-    fn stand<O: Observer>(&mut self, transfer: bool, step: &mut Step<O>) {
+    fn become_candidate<O: GuardObserver>(&mut self, transfer: bool, step: &mut StepContext<O>) {
         // The requests wait until the new term and the vote are on disk.
-        self.term = self.term.next();
+        self.current_term = self.current_term.next();
         self.voted_for = Some(self.id);
-        self.hard_state_changes();
+        self.mark_hard_state_changed();
 
         self.role =
             Role::Candidate { granted: ServerSet::EMPTY, refused: ServerSet::EMPTY, again: 0, transfer };
         self.set_election_timer(step);
-        self.repeat_requests(step);
+        self.broadcast_requests(step);
     }
 
     /// Builds the RequestVote or PreVote for `peer`. Returns `None` if `peer` is not a voter.
-    pub(super) fn vote_request_for(&self, peer: ServerId) -> Option<Body> {
+    pub(super) fn vote_request_for(&self, peer: ServerId) -> Option<MessageBody> {
         let last_index = self.log.last_index();
         let last_term = self.log.last_term();
         let body = match self.role {
-            Role::Candidate { transfer, .. } => Body::RequestVote { last_index, last_term, transfer },
-            _ => Body::PreVote { asked: self.term.next(), last_index, last_term },
+            Role::Candidate { transfer, .. } => MessageBody::RequestVote { last_index, last_term, transfer },
+            _ => MessageBody::PreVote { asked: self.current_term.next(), last_index, last_term },
         };
         self.configuration.all_voters().contains(peer).then_some(body)
     }
 
     /// Records a voter's reply to RequestVote (§5.2).
-    pub(super) fn count_vote<O: Observer>(
+    pub(super) fn handle_request_vote_reply<O: GuardObserver>(
         &mut self,
         voter: ServerId,
         request_term: Term,
         vote_granted: bool,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         let Role::Candidate { granted, refused, again: duplicates, .. } = &mut self.role else { return };
 
         // A vote from an earlier election does not count in this one.
-        if !step.guard(Rule::DropStaleReplies, request_term == self.term, request_term, self.term) {
+        if !step.guard(
+            Rule::DropStaleReplies,
+            request_term == self.current_term,
+            request_term,
+            self.current_term,
+        ) {
             return;
         }
 
@@ -117,8 +122,8 @@ impl Node {
     }
 
     /// Counts the candidate's own vote. Like any other vote, it counts only once it is on disk.
-    pub(super) fn count_own_vote<O: Observer>(&mut self, step: &mut Step<O>) {
-        if self.voted_for != Some(self.id) || self.hard_state_under_way().is_some() {
+    pub(super) fn count_own_vote<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
+        if self.voted_for != Some(self.id) || self.pending_hard_state_write().is_some() {
             return;
         }
 
@@ -132,7 +137,7 @@ impl Node {
 
     /// With a majority of the votes, a candidate becomes leader (§5.2), and a pre-candidate becomes a
     /// candidate (D9.6).
-    fn tally_votes<O: Observer>(&mut self, step: &mut Step<O>) {
+    fn tally_votes<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let (granted, refused, duplicates) = match self.role {
             Role::Candidate { granted, refused, again, .. } => (granted, refused, again),
             Role::PreCandidate { granted, refused } => (granted, refused, 0),
@@ -148,9 +153,9 @@ impl Node {
         }
 
         if matches!(self.role, Role::PreCandidate { .. }) {
-            self.stand(false, step);
+            self.become_candidate(false, step);
         } else if !self.needs_every_vote() || voters.minus(granted).is_empty() {
-            self.lead(step);
+            self.become_leader(step);
         }
     }
 
@@ -167,23 +172,24 @@ impl Node {
 // Figure 2, the receiver of RequestVote.
 impl Node {
     /// Handles RequestVote (Figure 2). `last_log` holds lastLogTerm and lastLogIndex.
-    pub(super) fn answer_vote_request<O: Observer>(
+    pub(super) fn handle_request_vote<O: GuardObserver>(
         &mut self,
         candidate: ServerId,
         term: Term,
         last_log: (Term, Index),
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         // 1. Refuse a request from an older term (§5.1).
         // 2. Vote for at most one candidate in a term (§5.2), and only if its log is up to date (§5.4.1).
         let can_vote = self.voted_for.is_none() || self.voted_for == Some(candidate);
-        let vote_granted = step.guard(Rule::RefuseStaleVoteRequest, term >= self.term, term, self.term)
-            && step.guard(Rule::OneVotePerTerm, can_vote, self.voted_for, Some(candidate))
-            && self.is_up_to_date(last_log, step);
+        let vote_granted =
+            step.guard(Rule::RefuseStaleVoteRequest, term >= self.current_term, term, self.current_term)
+                && step.guard(Rule::OneVotePerTerm, can_vote, self.voted_for, Some(candidate))
+                && self.is_up_to_date(last_log, step);
 
         if vote_granted && self.voted_for != Some(candidate) {
             self.voted_for = Some(candidate);
-            self.hard_state_changes();
+            self.mark_hard_state_changed();
         }
 
         // A pre-candidate that votes for another server gives up its own attempt.
@@ -201,15 +207,15 @@ impl Node {
     }
 
     /// Replies to RequestVote. A refusal only saves the candidate from asking again, so some systems omit it.
-    pub(super) fn reply_to_vote_request<O: Observer>(
+    pub(super) fn reply_to_vote_request<O: GuardObserver>(
         &mut self,
         candidate: ServerId,
         request_term: Term,
         granted: bool,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         if granted || !self.options.silent_refusal {
-            let reply = Body::RequestVoteReply { asked: request_term, granted };
+            let reply = MessageBody::RequestVoteReply { asked: request_term, granted };
             self.send_to(candidate, reply, step);
         }
     }
@@ -218,12 +224,17 @@ impl Node {
     ///
     /// This protects committed entries: a majority stores each of them, and none of that majority votes for a
     /// candidate that lacks it.
-    fn is_up_to_date<O: Observer>(&self, candidate: (Term, Index), step: &mut Step<O>) -> bool {
+    fn is_up_to_date<O: GuardObserver>(&self, candidate: (Term, Index), step: &mut StepContext<O>) -> bool {
         self.compare_logs(Rule::LogUpToDate, candidate, step)
     }
 
     /// Compares two logs by their last entries (§5.4.1). Returns whether the candidate's log passes `rule`.
-    fn compare_logs<O: Observer>(&self, rule: Rule, candidate: (Term, Index), step: &mut Step<O>) -> bool {
+    fn compare_logs<O: GuardObserver>(
+        &self,
+        rule: Rule,
+        candidate: (Term, Index),
+        step: &mut StepContext<O>,
+    ) -> bool {
         // The later last term wins. If the terms are equal, the longer log wins.
         let own = (self.log.last_term(), self.log.last_index());
         let up_to_date = candidate >= own;
@@ -242,39 +253,39 @@ impl Node {
 // Figure 2, rules for leaders: taking office, and heartbeats.
 impl Node {
     /// Becomes leader, and sends heartbeats at once to prevent further elections (§5.2).
-    fn lead<O: Observer>(&mut self, step: &mut Step<O>) {
-        self.role = self.new_leadership();
+    fn become_leader<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
+        self.role = self.new_leader_role();
         step.effects.push(Effect::CancelTimer(Timer::Election));
-        self.stop_withholding(step);
+        self.stop_withholding_vote(step);
 
         if self.options.noop {
             self.append_noop(step);
         }
         self.leave_joint(step);
 
-        self.beat(step);
+        self.on_heartbeat_timeout(step);
     }
 
     /// Returns a new leader's state: every nextIndex follows its last entry, and every matchIndex is 0 (§5.3).
-    pub(super) fn new_leadership(&self) -> Role {
-        let initial = Progress { next: self.log.last_index().next(), ..Progress::default() };
+    pub(super) fn new_leader_role(&self) -> Role {
+        let initial = FollowerProgress { next: self.log.last_index().next(), ..FollowerProgress::default() };
         let progress = [initial; MAX_SERVERS as usize];
-        Role::Leader(Box::new(Leadership { progress, ..Leadership::default() }))
+        Role::Leader(Box::new(LeaderState { progress, ..LeaderState::default() }))
     }
 
     /// Sends heartbeats (§5.2) and does the leader's other periodic work. A candidate uses the same timer to
     /// retry its vote requests.
-    pub(super) fn beat<O: Observer>(&mut self, step: &mut Step<O>) {
-        self.begin_to_check_quorum(step);
-        self.append_noop_that_is_due(step);
+    pub(super) fn on_heartbeat_timeout<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
+        self.start_quorum_check(step);
+        self.append_noop_if_missing(step);
         self.renew_lease(step);
-        self.repeat_requests(step);
+        self.broadcast_requests(step);
         self.repeat_timeout_now(step);
     }
 
     /// Sends requests, and schedules their retry (§5.1, §5.5). A leader sends to all members, and a candidate
     /// to the voters that have not replied.
-    pub(super) fn repeat_requests<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn broadcast_requests<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let peers = match &self.role {
             Role::Follower { .. } => return,
             Role::PreCandidate { granted, refused } | Role::Candidate { granted, refused, .. } => {
@@ -290,13 +301,13 @@ impl Node {
     }
 
     /// Appends a no-op (§8). A leader commits older entries only through one of its own term (§5.4.2).
-    fn append_noop<O: Observer>(&mut self, step: &mut Step<O>) {
-        self.append(Entry { term: self.term, payload: Payload::Noop }, step);
+    fn append_noop<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
+        self.append(Entry { term: self.current_term, payload: Payload::Noop }, step);
     }
 
     /// Appends the no-op late, if its option was switched on after this leader's election.
-    fn append_noop_that_is_due<O: Observer>(&mut self, step: &mut Step<O>) {
-        let lacks_own_entry = self.log.last_term() < self.term;
+    fn append_noop_if_missing<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
+        let lacks_own_entry = self.log.last_term() < self.current_term;
         if self.options.noop && lacks_own_entry && self.is_leader() && self.transferring().is_none() {
             self.append_noop(step);
         }
@@ -306,11 +317,11 @@ impl Node {
 // PreVote (D9.6): a server that can't win does not disrupt the others with a higher term.
 impl Node {
     /// Asks the voters whether they would vote for this server, without changing its term or its disk.
-    fn ask_before_standing<O: Observer>(&mut self, step: &mut Step<O>) {
+    fn become_pre_candidate<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let granted = ServerSet::from_iter([self.id]);
         self.role = Role::PreCandidate { granted, refused: ServerSet::EMPTY };
         self.set_election_timer(step);
-        self.repeat_requests(step);
+        self.broadcast_requests(step);
 
         // A single voter is a majority by itself.
         self.tally_votes(step);
@@ -318,40 +329,45 @@ impl Node {
 
     /// Handles PreVote (D9.6): replies whether this server would vote for `candidate` in `term`. The
     /// receiver's term, vote, timers and disk do not change.
-    pub(super) fn answer_pre_vote<O: Observer>(
+    pub(super) fn handle_pre_vote<O: GuardObserver>(
         &mut self,
         candidate: ServerId,
         term: Term,
         last_log: (Term, Index),
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         let has_leader = self.hears_leader || self.is_leader();
-        let granted = step.guard(Rule::RefuseStaleVoteRequest, term > self.term, term, self.term)
-            && step.guard(Rule::PreVote, !has_leader, has_leader, false)
-            && self.would_be_up_to_date(last_log, step);
+        let granted =
+            step.guard(Rule::RefuseStaleVoteRequest, term > self.current_term, term, self.current_term)
+                && step.guard(Rule::PreVote, !has_leader, has_leader, false)
+                && self.is_up_to_date_for_pre_vote(last_log, step);
 
-        self.send_to(candidate, Body::PreVoteReply { asked: term, granted }, step);
+        self.send_to(candidate, MessageBody::PreVoteReply { asked: term, granted }, step);
     }
 
     /// The log check of PreVote. A PreVote predicts the real vote, so it ignores the log if real votes do.
-    fn would_be_up_to_date<O: Observer>(&self, candidate: (Term, Index), step: &mut Step<O>) -> bool {
+    fn is_up_to_date_for_pre_vote<O: GuardObserver>(
+        &self,
+        candidate: (Term, Index),
+        step: &mut StepContext<O>,
+    ) -> bool {
         let votes_check_log = step.rules.is_on(Rule::LogUpToDate);
         let rule = if votes_check_log { Rule::PreVoteLogUpToDate } else { Rule::LogUpToDate };
         self.compare_logs(rule, candidate, step)
     }
 
     /// Records a voter's reply to PreVote (D9.6).
-    pub(super) fn count_pre_vote<O: Observer>(
+    pub(super) fn handle_pre_vote_reply<O: GuardObserver>(
         &mut self,
         voter: ServerId,
         proposed_term: Term,
         vote_granted: bool,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         let Role::PreCandidate { granted, refused } = &mut self.role else { return };
 
         // A reply about any term but the next belongs to an earlier attempt.
-        let next_term = self.term.next();
+        let next_term = self.current_term.next();
         if !step.guard(Rule::DropStaleReplies, proposed_term == next_term, proposed_term, next_term) {
             return;
         }
@@ -369,7 +385,11 @@ impl Node {
 impl Node {
     /// Whether to refuse a RequestVote, without adopting its term, because a leader is active. An election
     /// that the leader asked for (`transfer`) is exempt.
-    pub(super) fn is_sticky<O: Observer>(&mut self, transfer: bool, step: &mut Step<O>) -> bool {
+    pub(super) fn sticks_to_leader<O: GuardObserver>(
+        &mut self,
+        transfer: bool,
+        step: &mut StepContext<O>,
+    ) -> bool {
         let has_leader = self.hears_leader || self.is_leader();
         self.options.stickiness
             && !step.guard(Rule::Stickiness, !has_leader || transfer, has_leader, transfer)
@@ -377,7 +397,7 @@ impl Node {
 
     /// Resets the election timer on a request from the current leader (§5.2), and remembers the contact if an
     /// option needs it.
-    pub(super) fn hear_leader<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn record_leader_contact<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         self.set_election_timer(step);
 
         let Options { pre_vote, stickiness, lease, .. } = self.options;
@@ -387,12 +407,12 @@ impl Node {
     }
 
     /// Treats the leader as active for the minimum election timeout (D4.2.3). Leases rely on this (D6.4.1).
-    pub(super) fn withhold_vote<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn withhold_vote<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         self.hears_leader = true;
         step.effects.push(Effect::SetTimer(Timer::Stickiness, self.options.election.shortest()));
     }
 
-    fn stop_withholding<O: Observer>(&mut self, step: &mut Step<O>) {
+    fn stop_withholding_vote<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         if self.hears_leader {
             self.hears_leader = false;
             step.effects.push(Effect::CancelTimer(Timer::Stickiness));
@@ -404,10 +424,10 @@ impl Node {
 impl Node {
     /// Handles TimeoutNow: starts an election at the leader's request (D3.10). It skips PreVote, which the
     /// voters would refuse while they hear from the leader.
-    pub(super) fn stand_at_once<O: Observer>(&mut self, term: Term, step: &mut Step<O>) {
-        if term == self.term && !self.is_leader() && self.may_stand() {
-            self.stop_withholding(step);
-            self.stand(true, step);
+    pub(super) fn handle_timeout_now<O: GuardObserver>(&mut self, term: Term, step: &mut StepContext<O>) {
+        if term == self.current_term && !self.is_leader() && self.may_start_election() {
+            self.stop_withholding_vote(step);
+            self.become_candidate(true, step);
         }
     }
 }
@@ -415,7 +435,7 @@ impl Node {
 // CheckQuorum (D6.2): a leader that has lost its majority steps down.
 impl Node {
     /// Starts a period of one election timeout in which a majority must reply, unless one is running.
-    pub(super) fn begin_to_check_quorum<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn start_quorum_check<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         if !self.options.check_quorum || leadership.checks_quorum {
             return;
@@ -429,7 +449,7 @@ impl Node {
 
     /// Steps down if no majority has replied for an election timeout. Such a leader may have been replaced
     /// without knowing, and its clients should try another server (D6.2).
-    pub(super) fn check_quorum<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn check_quorum<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         leadership.checks_quorum = false;
         let mut heard = std::mem::take(&mut leadership.heard);
@@ -442,19 +462,19 @@ impl Node {
 
         let has_quorum = quorum::is_quorum(&self.configuration, heard);
         if step.guard(Rule::CheckQuorum, has_quorum, heard, self.configuration.all_voters()) {
-            self.begin_to_check_quorum(step);
+            self.start_quorum_check(step);
         } else {
             self.step_down(step);
             if self.options.stand_after_loss {
-                self.stand_for_election(step);
+                self.on_election_timeout(step);
             }
         }
     }
 }
 
-impl Leadership {
+impl LeaderState {
     /// Cancels the timers of a leader that steps down, and refuses its clients' pending reads.
-    pub(super) fn end(&self, new_leader: Option<ServerId>, effects: &mut Vec<Effect>) {
+    pub(super) fn cancel_timers_and_reads(&self, new_leader: Option<ServerId>, effects: &mut Vec<Effect>) {
         let timers = [
             (Timer::Quorum, self.checks_quorum),
             (Timer::Transfer, self.transfer.is_some()),

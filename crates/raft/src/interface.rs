@@ -1,16 +1,19 @@
 //! The inputs and effects of a server, which are its only contact with the outside.
 
-use super::config::{Change, ChangeError};
+use super::config::{ConfigChange, ConfigChangeError};
 use super::log::Payload;
 use super::message::Message;
 use super::options::TimerRange;
-use super::persistence::Write;
+use super::persistence::DiskWrite;
 use super::snapshots::Snapshot;
-use super::types::{Index, ReadId, ReadMode, ServerId, Term, Timer, Token};
-use crate::i18n::{Said, say};
+use super::types::{Index, ReadId, ReadMode, ServerId, Term, Timer, WriteToken};
+use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::interface::*;
 
 /// An event for a server to handle in one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,13 +26,13 @@ pub enum Input {
     Received(Message),
     /// A write is durable, and so are all earlier ones. If it changed the log, the second field holds the
     /// index and term of the last entry on disk.
-    Persisted(Token, Option<(Index, Term)>),
+    Persisted(WriteToken, Option<(Index, Term)>),
     /// Clients propose these entries for the log.
     Proposed(Vec<Payload>),
     /// A candidate or leader is told to become a follower, which is always safe.
     SteppedDown,
     /// An administrator requests a membership change (§6).
-    ChangeAsked(Change),
+    ChangeAsked(ConfigChange),
     /// An administrator requests a leadership transfer to this server (D3.10).
     TransferAsked(ServerId),
     /// A client requests a read that bypasses the log (D6.4).
@@ -42,9 +45,9 @@ pub enum Input {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// Write this to disk, and report with [`Input::Persisted`] when it is durable.
-    Persist(Write),
+    Persist(DiskWrite),
     /// Send this message, but not before the write with this token is durable.
-    Send(Message, Option<Token>),
+    Send(Message, Option<WriteToken>),
     /// Restart this timer, with a duration sampled from the range.
     SetTimer(Timer, TimerRange),
     /// Stop this timer.
@@ -60,7 +63,7 @@ pub enum Effect {
     /// This server is not the leader. Holds the leader, if known.
     NotLeader(Option<ServerId>),
     /// The request is refused.
-    Refused(Refused),
+    Refused(RefusalReason),
     /// The read can be answered from the state machine as it is now.
     ReadReady(ReadId),
     /// This server can't answer the read. Holds the leader, if known.
@@ -70,7 +73,7 @@ pub enum Effect {
 /// Why a server refuses a request from a client or an administrator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Refused {
+pub enum RefusalReason {
     /// The server is not the leader.
     NotLeader,
     /// A leadership transfer is in progress.
@@ -104,31 +107,31 @@ pub enum Refused {
         server: ServerId,
     },
     /// The membership change is invalid.
-    Change(ChangeError),
+    Change(ConfigChangeError),
     /// There are no applied entries to compact, or a snapshot is already being written.
     NothingToCompact,
 }
 
-impl Refused {
+impl RefusalReason {
     /// Returns the reason as a translatable clause without a full stop, in which “it” is the refusing server.
     #[must_use]
-    pub fn said(self) -> Said {
+    pub fn said(self) -> LocalizedText {
         match self {
-            Refused::NotLeader => say!("cannot-not-leader"),
-            Refused::Transferring { to } => say!("cannot-while-transferring", to),
-            Refused::Leads => say!("cannot-leads"),
-            Refused::NoVoter { server } => say!("cannot-lead-without-vote", server),
-            Refused::Leaving { server } => say!("cannot-lead-when-leaving", server),
-            Refused::ChangeUnderWay { index } => say!("cannot-during-change", index),
-            Refused::NothingOfOwnTerm => say!("cannot-without-own-entry"),
-            Refused::CatchingUp { server } => say!("cannot-while-catching-up", server),
-            Refused::Change(why) => why.said(),
-            Refused::NothingToCompact => say!("cannot-compact"),
+            RefusalReason::NotLeader => say!("cannot-not-leader"),
+            RefusalReason::Transferring { to } => say!("cannot-while-transferring", to),
+            RefusalReason::Leads => say!("cannot-leads"),
+            RefusalReason::NoVoter { server } => say!("cannot-lead-without-vote", server),
+            RefusalReason::Leaving { server } => say!("cannot-lead-when-leaving", server),
+            RefusalReason::ChangeUnderWay { index } => say!("cannot-during-change", index),
+            RefusalReason::NothingOfOwnTerm => say!("cannot-without-own-entry"),
+            RefusalReason::CatchingUp { server } => say!("cannot-while-catching-up", server),
+            RefusalReason::Change(why) => why.said(),
+            RefusalReason::NothingToCompact => say!("cannot-compact"),
         }
     }
 }
 
-impl fmt::Display for Refused {
+impl fmt::Display for RefusalReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.said().fmt(f)
     }

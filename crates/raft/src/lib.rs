@@ -25,7 +25,7 @@
 //! | `transfer.rs` | leadership transfer (D3.10) |
 //! | [`types`], [`log`], [`quorum`] | terms and indexes, the log's storage, majorities |
 //! | [`interface`], [`options`], [`rules`] | inputs and effects, settings, the rules' switches |
-//! | `mirror.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
+//! | `guest_support.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
 //!
 //! # Guards and choices
 //!
@@ -45,10 +45,10 @@
 //! A server times out and becomes a candidate. Its vote for itself has to reach the disk.
 //!
 //! ```
-//! use wavetank_raft::{Configuration, Durable, Effect, Input, Node, Options, Rules, ServerId, Term, Timer, Unobserved};
+//! use wavetank_raft::{Configuration, DurableState, Effect, Input, Node, Options, Rules, ServerId, Term, Timer, Unobserved};
 //!
 //! let s1 = ServerId::new(1).expect("servers are S1 to S9");
-//! let disk = Durable::new(Configuration::of_first(3));
+//! let disk = DurableState::new(Configuration::of_first(3));
 //! let mut node = Node::new(s1, Options::default(), &disk, Rules::ALL_ON, &mut Unobserved);
 //!
 //! let mut effects = Vec::new();
@@ -58,13 +58,14 @@
 //! ```
 
 mod canonical;
+mod compat;
 pub mod config;
 mod election;
+mod guest_support;
 pub mod interface;
 pub mod log;
 mod membership;
 pub mod message;
-mod mirror;
 pub mod node;
 pub mod options;
 pub mod persistence;
@@ -78,20 +79,26 @@ pub mod snapshots;
 mod transfer;
 pub mod types;
 
-pub use config::{Change, ChangeError, Configuration};
-pub use interface::{Effect, Input, Refused};
-pub use log::{Entries, Entry, Log, Payload};
-pub use message::{AppendOutcome, Body, Chunk, ConflictHint, Message, SnapshotOutcome};
+pub use config::{ConfigChange, ConfigChangeError, Configuration};
 #[doc(hidden)]
-pub use mirror::{GuestTimer, MessageProtocol, ReportedTerm};
+pub use guest_support::{GuestTimer, MessageProtocol, ReportedTerm};
+pub use interface::{Effect, Input, RefusalReason};
+pub use log::{Entries, Entry, Log, Payload};
+pub use message::{AppendOutcome, ConflictHint, Message, MessageBody, SnapshotChunk, SnapshotOutcome};
 pub use node::Node;
 pub use options::{Backtracking, Options, TimerRange};
-pub use persistence::{Durable, HardState, SnapshotWrite, Suffix, Write};
+pub use persistence::{DiskWrite, DurableState, HardState, LogSuffix, SnapshotWrite};
 pub use role::{
-    CatchUp, FollowerRead, Leadership, Lease, Mode, Pace, PendingRead, Progress, Role, RoleName, Transfer,
+    CatchUp, CatchUpStatus, FollowerProgress, FollowerRead, LeaderState, LeadershipTransfer, Lease,
+    PendingRead, ReplicationMode, Role, RoleName,
 };
-pub use rules::{Guard, Observer, Rule, Rules, Unobserved, Value};
+pub use rules::{Guard, GuardObserver, GuardValue, Rule, Rules, Unobserved};
 pub use snapshots::Snapshot;
-pub use types::{Index, MAX_SERVERS, ReadId, ReadMode, Round, ServerId, ServerSet, Term, Timer, Token};
+pub use types::{
+    HeartbeatRound, Index, MAX_SERVERS, ReadId, ReadMode, ServerId, ServerSet, Term, Timer, WriteToken,
+};
 
 use wavetank_base::{collections, i18n, spelling};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

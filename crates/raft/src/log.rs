@@ -64,21 +64,21 @@ impl FromIterator<Entry> for Entries {
 }
 
 /// The number of entries in a full segment. Writing to a clone copies at most this many.
-const SEGMENT: usize = 64;
+const SEGMENT_LEN: usize = 64;
 
-type Segment = Vec<Entry>;
+type LogSegment = Vec<Entry>;
 
 /// A server's log.
 #[derive(Clone, Debug)]
 pub struct Log {
-    base: Arc<Base>,
+    base: Arc<LogBase>,
     /// The index just before the first segment. It may lie before the base, since compaction drops only whole
     /// segments.
     origin: Index,
-    /// Full segments: each holds exactly [`SEGMENT`] entries.
-    full: Arc<Vec<Arc<Segment>>>,
-    /// The entries after the full segments, always fewer than [`SEGMENT`].
-    tail: Arc<Segment>,
+    /// Full segments: each holds exactly [`SEGMENT_LEN`] entries.
+    full: Arc<Vec<Arc<LogSegment>>>,
+    /// The entries after the full segments, always fewer than [`SEGMENT_LEN`].
+    tail: Arc<LogSegment>,
     /// The configuration entries with their indexes, cached to avoid scanning the log.
     configurations: Arc<Vec<(Index, Configuration)>>,
     /// The index and term of the last entry, or of the base. Cached, since every step needs them.
@@ -87,7 +87,7 @@ pub struct Log {
 
 /// The index and term just before the log's first entry, and the configuration at that point.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Base {
+struct LogBase {
     index: Index,
     term: Term,
     configuration: Configuration,
@@ -98,7 +98,7 @@ impl Log {
     #[must_use]
     pub fn new(configuration: Configuration) -> Log {
         Log {
-            base: Arc::new(Base { index: Index(0), term: Term(0), configuration }),
+            base: Arc::new(LogBase { index: Index(0), term: Term(0), configuration }),
             origin: Index(0),
             full: Arc::default(),
             tail: Arc::default(),
@@ -164,9 +164,9 @@ impl Log {
         }
 
         let offset = usize::try_from(index.0 - self.origin.0 - 1).ok()?;
-        match self.full.get(offset / SEGMENT) {
-            Some(segment) => segment.get(offset % SEGMENT),
-            None => self.tail.get(offset - self.full.len() * SEGMENT),
+        match self.full.get(offset / SEGMENT_LEN) {
+            Some(segment) => segment.get(offset % SEGMENT_LEN),
+            None => self.tail.get(offset - self.full.len() * SEGMENT_LEN),
         }
     }
 
@@ -233,7 +233,7 @@ impl Log {
 
         let tail = Arc::make_mut(&mut self.tail);
         tail.push(entry);
-        if tail.len() == SEGMENT {
+        if tail.len() == SEGMENT_LEN {
             let segment = std::mem::take(&mut self.tail);
             Arc::make_mut(&mut self.full).push(segment);
         }
@@ -243,7 +243,7 @@ impl Log {
     pub fn extend(&mut self, mut entries: &[Entry]) {
         while !entries.is_empty() {
             let configures = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
-            let room = SEGMENT - self.tail.len();
+            let room = SEGMENT_LEN - self.tail.len();
             let plain = entries.iter().take(room).take_while(|entry| !configures(entry)).count();
             let (now, later) = entries.split_at(plain.max(1));
 
@@ -277,8 +277,8 @@ impl Log {
         }
 
         let keep = (last.0 - self.origin.0) as usize;
-        let segments = keep / SEGMENT;
-        let rest = keep % SEGMENT;
+        let segments = keep / SEGMENT_LEN;
+        let rest = keep % SEGMENT_LEN;
         if segments < self.full.len() {
             let full = Arc::make_mut(&mut self.full);
             self.tail = Arc::clone(&full[segments]);
@@ -292,7 +292,7 @@ impl Log {
     /// replaces (§7). Later entries stay only if `keep` is true.
     pub fn compact(&mut self, index: Index, term: Term, configuration: Configuration, keep: bool) {
         let discard_all = !keep || index >= self.last_index() || index < self.base.index;
-        self.base = Arc::new(Base { index, term, configuration });
+        self.base = Arc::new(LogBase { index, term, configuration });
         if discard_all {
             self.origin = index;
             self.full = Arc::default();
@@ -306,10 +306,10 @@ impl Log {
             Arc::make_mut(&mut self.configurations).retain(|(at, _)| *at > index);
         }
 
-        let covered = ((index.0 - self.origin.0) as usize / SEGMENT).min(self.full.len());
+        let covered = ((index.0 - self.origin.0) as usize / SEGMENT_LEN).min(self.full.len());
         if covered > 0 {
             Arc::make_mut(&mut self.full).drain(..covered);
-            self.origin.0 += (covered * SEGMENT) as u64;
+            self.origin.0 += (covered * SEGMENT_LEN) as u64;
         }
     }
 }

@@ -6,9 +6,12 @@
 
 use super::config::Configuration;
 use super::log::Entries;
-use super::types::{Index, ReadId, Round, ServerId, Term};
+use super::types::{HeartbeatRound, Index, ReadId, ServerId, Term};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::message::*;
 
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -20,7 +23,7 @@ pub struct Message {
     /// The sender's currentTerm, which every message carries (§5.1).
     pub term: Term,
     /// The request or reply.
-    pub body: Body,
+    pub body: MessageBody,
 }
 
 /// The type of a message, with its arguments or results.
@@ -28,7 +31,7 @@ pub struct Message {
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 // A word-sized tag lets messages be moved in aligned words, which is faster.
 #[repr(u64)]
-pub enum Body {
+pub enum MessageBody {
     /// A candidate asks for a vote (§5.2).
     RequestVote {
         /// lastLogIndex: the index of the candidate's last entry.
@@ -75,7 +78,7 @@ pub enum Body {
         leader_commit: Index,
         /// The leader's latest heartbeat round (D6.4), or 0 if no read or lease has needed one.
         #[serde(default, skip_serializing_if = "is_zero")]
-        round: Round,
+        round: HeartbeatRound,
     },
     /// The answer to AppendEntries.
     AppendEntriesReply {
@@ -89,7 +92,7 @@ pub enum Body {
         outcome: AppendOutcome,
         /// The heartbeat round of the request.
         #[serde(default, skip_serializing_if = "is_zero")]
-        round: Round,
+        round: HeartbeatRound,
     },
     /// A chunk of a snapshot, for a follower that needs entries which the leader has compacted (§7, Figure
     /// 13).
@@ -103,12 +106,12 @@ pub enum Body {
         /// The chunk's byte offset in the snapshot.
         offset: u64,
         /// The chunk's bytes.
-        data: Chunk,
+        data: SnapshotChunk,
         /// Whether this is the last chunk.
         done: bool,
         /// The leader's latest heartbeat round.
         #[serde(default, skip_serializing_if = "is_zero")]
-        round: Round,
+        round: HeartbeatRound,
     },
     /// The answer to InstallSnapshot.
     InstallSnapshotReply {
@@ -122,7 +125,7 @@ pub enum Body {
         outcome: SnapshotOutcome,
         /// The heartbeat round of the request.
         #[serde(default, skip_serializing_if = "is_zero")]
-        round: Round,
+        round: HeartbeatRound,
     },
     /// The leader transfers its leadership: the receiver should start an election at once (D3.10).
     TimeoutNow,
@@ -143,14 +146,14 @@ pub enum Body {
     },
 }
 
-fn is_zero(round: &Round) -> bool {
-    *round == Round(0)
+fn is_zero(round: &HeartbeatRound) -> bool {
+    *round == HeartbeatRound(0)
 }
 
 /// A chunk of a snapshot's bytes. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Chunk(pub Arc<[u8]>);
+pub struct SnapshotChunk(pub Arc<[u8]>);
 
 /// A follower's result for InstallSnapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -196,17 +199,17 @@ impl Message {
     #[must_use]
     pub fn is_request(&self) -> bool {
         match self.body {
-            Body::RequestVote { .. }
-            | Body::PreVote { .. }
-            | Body::AppendEntries { .. }
-            | Body::InstallSnapshot { .. }
-            | Body::ReadIndex { .. }
-            | Body::TimeoutNow => true,
-            Body::RequestVoteReply { .. }
-            | Body::PreVoteReply { .. }
-            | Body::AppendEntriesReply { .. }
-            | Body::InstallSnapshotReply { .. }
-            | Body::ReadIndexReply { .. } => false,
+            MessageBody::RequestVote { .. }
+            | MessageBody::PreVote { .. }
+            | MessageBody::AppendEntries { .. }
+            | MessageBody::InstallSnapshot { .. }
+            | MessageBody::ReadIndex { .. }
+            | MessageBody::TimeoutNow => true,
+            MessageBody::RequestVoteReply { .. }
+            | MessageBody::PreVoteReply { .. }
+            | MessageBody::AppendEntriesReply { .. }
+            | MessageBody::InstallSnapshotReply { .. }
+            | MessageBody::ReadIndexReply { .. } => false,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A server's settings: timeouts, limits, and the optional extensions of Raft.
 
-use super::rules::Value;
+use super::rules::GuardValue;
 use serde::{Deserialize, Serialize};
 
 /// A server's settings. Times are in microseconds.
@@ -101,9 +101,9 @@ impl TimerRange {
     }
 }
 
-impl From<TimerRange> for Value {
-    fn from(range: TimerRange) -> Value {
-        Value::RangeUs(range.min_us, range.max_us)
+impl From<TimerRange> for GuardValue {
+    fn from(range: TimerRange) -> GuardValue {
+        GuardValue::RangeUs(range.min_us, range.max_us)
     }
 }
 

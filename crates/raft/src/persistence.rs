@@ -7,24 +7,27 @@
 use super::config::Configuration;
 use super::interface::Effect;
 use super::log::{Entries, Entry, Log};
-use super::node::{Node, Step};
+use super::node::{Node, StepContext};
 use super::role::Role;
-use super::rules::{self, Observer, Rule, Rules};
+use super::rules::{self, GuardObserver, Rule, Rules};
 use super::snapshots::Snapshot;
-use super::types::{Index, ServerId, Term, Token};
+use super::types::{Index, ServerId, Term, WriteToken};
 use std::sync::Arc;
 
-/// A write to the disk. It is atomic, unless a crash tears its entries ([`Durable::tear`]).
+#[doc(hidden)]
+pub use crate::compat::persistence::*;
+
+/// A write to the disk. It is atomic, unless a crash tears its entries ([`DurableState::tear`]).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Write {
+pub struct DiskWrite {
     /// Identifies the write, so that messages can wait for it.
-    pub token: Token,
+    pub token: WriteToken,
     /// Term and vote, written together, if they changed.
     pub hard: Option<HardState>,
     /// A new snapshot, if any, which replaces the entries that it covers.
     pub snapshot: Option<SnapshotWrite>,
     /// The log's new end, if the log changed.
-    pub log: Option<Suffix>,
+    pub log: Option<LogSuffix>,
 }
 
 /// The part of the persistent state that is not the log.
@@ -38,7 +41,7 @@ pub struct HardState {
 
 /// A change to the log: `entries` replace everything from index `from` on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Suffix {
+pub struct LogSuffix {
     /// The index of the first of the entries.
     pub from: Index,
     /// The new entries. Empty if the log is only truncated.
@@ -56,7 +59,7 @@ pub struct SnapshotWrite {
 
 /// What is on a server's disk: Figure 2's persistent state, and a snapshot (§7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Durable {
+pub struct DurableState {
     /// currentTerm and votedFor.
     pub hard: HardState,
     /// The log entries.
@@ -67,15 +70,15 @@ pub struct Durable {
     pub torn: Option<Entry>,
 }
 
-impl Durable {
+impl DurableState {
     /// The disk of a server that has never run.
     #[must_use]
-    pub fn new(configuration: Configuration) -> Durable {
-        Durable { hard: HardState::default(), log: Log::new(configuration), snapshot: None, torn: None }
+    pub fn new(configuration: Configuration) -> DurableState {
+        DurableState { hard: HardState::default(), log: Log::new(configuration), snapshot: None, torn: None }
     }
 
     /// Applies a write. Returns the log's last index and term if the write included entries or a snapshot.
-    pub fn write(&mut self, write: &Write) -> Option<(Index, Term)> {
+    pub fn write(&mut self, write: &DiskWrite) -> Option<(Index, Term)> {
         if let Some(hard) = write.hard {
             self.hard = hard;
         }
@@ -93,7 +96,7 @@ impl Durable {
 
     /// Simulates a crash during a write: half of its entries are stored, and the next one is corrupt. Term
     /// and vote are written first, and atomically.
-    pub fn tear(&mut self, write: &Write) {
+    pub fn tear(&mut self, write: &DiskWrite) {
         let Some(suffix) = &write.log else { return };
         self.hard = write.hard.unwrap_or(self.hard);
 
@@ -104,7 +107,7 @@ impl Durable {
 
     /// Replaces the log's end with the first `count` entries of `suffix`. Skips indexes that a snapshot
     /// covers, which a server writes only if a rule is off.
-    fn append(&mut self, suffix: &Suffix, count: usize) {
+    fn append(&mut self, suffix: &LogSuffix, count: usize) {
         let before = suffix.from.prev();
         let base = self.log.base_index();
         let covered = base.0.saturating_sub(before.0) as usize;
@@ -117,7 +120,7 @@ impl Durable {
     /// durable, so no server relies on it.
     ///
     /// With the rule off, keeps the corrupt entry and returns its index.
-    pub fn recover<O: Observer>(&mut self, rules: Rules, observer: &mut O) -> Option<Index> {
+    pub fn recover<O: GuardObserver>(&mut self, rules: Rules, observer: &mut O) -> Option<Index> {
         let last = self.log.last_index();
         let torn = self.torn.take()?;
         if !rules::guard(rules, observer, Rule::ChecksumEndsLog, false, last.next(), last) {
@@ -131,70 +134,72 @@ impl Durable {
 
 /// Tracks which of a server's disk writes are pending, and which are durable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Writes {
+pub(super) struct WriteTracker {
     /// The last write that was issued.
-    pub(super) last: Token,
+    pub(super) last: WriteToken,
     /// The last write of term and vote.
-    pub(super) last_hard: Token,
+    pub(super) last_hard_state: WriteToken,
     /// The last write of the log.
-    pub(super) last_log: Token,
+    pub(super) last_log: WriteToken,
     /// The last write that replaced or deleted entries of the log.
-    pub(super) last_cut: Token,
+    pub(super) last_truncation: WriteToken,
     /// The last write that is durable.
-    pub(super) durable: Token,
+    pub(super) durable: WriteToken,
     /// The index up to which the log in memory is also on disk.
     pub(super) durable_index: Index,
 }
 
 impl Node {
     /// Returns the pending write of currentTerm and votedFor, or `None` if both are on disk.
-    pub(super) fn hard_state_under_way(&self) -> Option<Token> {
-        (self.writes.last_hard > self.writes.durable).then_some(self.writes.last_hard)
+    pub(super) fn pending_hard_state_write(&self) -> Option<WriteToken> {
+        (self.writes.last_hard_state > self.writes.durable).then_some(self.writes.last_hard_state)
     }
 
     /// Returns the write to wait for until term, vote and the log up to `index` are on disk, or `None` if
     /// they are.
-    pub(super) fn log_under_way(&self, index: Index) -> Option<Token> {
-        let Writes { last_log, durable, durable_index, .. } = self.writes;
+    pub(super) fn pending_write_up_to(&self, index: Index) -> Option<WriteToken> {
+        let WriteTracker { last_log, durable, durable_index, .. } = self.writes;
         let log_write = (index > durable_index && last_log > durable).then_some(last_log);
 
         // Writes become durable in order, so the later one covers both.
-        log_write.max(self.hard_state_under_way())
+        log_write.max(self.pending_hard_state_write())
     }
 
     /// Includes currentTerm and votedFor in this step's write.
-    pub(super) fn hard_state_changes(&mut self) {
-        self.writes.last_hard = self.next_token();
+    pub(super) fn mark_hard_state_changed(&mut self) {
+        self.writes.last_hard_state = self.next_token();
     }
 
     /// Includes the log from index `from` on in this step's write, and adopts the log's latest configuration.
-    pub(super) fn log_changes<O: Observer>(&mut self, from: Index, step: &mut Step<O>) {
+    pub(super) fn mark_log_changed<O: GuardObserver>(&mut self, from: Index, step: &mut StepContext<O>) {
         self.writes.last_log = self.next_token();
         self.writes.durable_index = self.writes.durable_index.min(from.prev());
-        step.log_from = Some(step.log_from.map_or(from, |earlier| earlier.min(from)));
-        self.use_configuration(step);
+        step.log_changed_from = Some(step.log_changed_from.map_or(from, |earlier| earlier.min(from)));
+        self.update_configuration(step);
     }
 
     /// Records that this step deletes or replaces entries, which earlier writes may still be storing.
-    pub(super) fn log_is_cut(&mut self) {
-        self.writes.last_cut = self.next_token();
+    pub(super) fn mark_log_truncated(&mut self) {
+        self.writes.last_truncation = self.next_token();
     }
 
     /// Returns the token that this step's write will have.
-    pub(super) fn next_token(&self) -> Token {
-        Token(self.writes.last.0 + 1)
+    pub(super) fn next_token(&self) -> WriteToken {
+        WriteToken(self.writes.last.0 + 1)
     }
 
     /// Ends a step with one disk write for everything that it changed: term and vote, snapshot, and log.
-    pub(super) fn persist_what_changed<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn persist_changes<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let token = self.next_token();
-        let hard_state_changed = self.writes.last_hard == token;
-        if !hard_state_changed && step.log_from.is_none() && step.snapshot.is_none() {
+        let hard_state_changed = self.writes.last_hard_state == token;
+        if !hard_state_changed && step.log_changed_from.is_none() && step.snapshot.is_none() {
             return;
         }
 
-        let hard = hard_state_changed.then_some(HardState { term: self.term, voted_for: self.voted_for });
-        let log = step.log_from.map(|from| Suffix { from, entries: self.entries_to_write(from, step) });
+        let hard =
+            hard_state_changed.then_some(HardState { term: self.current_term, voted_for: self.voted_for });
+        let log =
+            step.log_changed_from.map(|from| LogSuffix { from, entries: self.entries_to_write(from, step) });
         let snapshot = step.snapshot.take();
         self.writes.last = token;
 
@@ -202,21 +207,21 @@ impl Node {
         let has_vote = hard_state_changed && self.voted_for.is_some();
         let write_count: u32 = if has_vote { step.choose(Rule::TermAndVoteTogether, 1, 2) } else { 1 };
         if write_count == 1 {
-            step.effects.push(Effect::Persist(Write { token, hard, snapshot, log }));
+            step.effects.push(Effect::Persist(DiskWrite { token, hard, snapshot, log }));
             return;
         }
 
         // With the rule off, the vote follows in a second write, which no message waits for.
-        let term_only = Some(HardState { term: self.term, voted_for: None });
-        step.effects.push(Effect::Persist(Write { token, hard: term_only, snapshot, log }));
+        let term_only = Some(HardState { term: self.current_term, voted_for: None });
+        step.effects.push(Effect::Persist(DiskWrite { token, hard: term_only, snapshot, log }));
         self.writes.last = self.next_token();
-        let vote = Write { token: self.writes.last, hard, snapshot: None, log: None };
+        let vote = DiskWrite { token: self.writes.last, hard, snapshot: None, log: None };
         step.effects.push(Effect::Persist(vote));
     }
 
     /// Returns the log's entries from index `from` on, without a copy if a message of this step has the same.
-    fn entries_to_write<O: Observer>(&self, from: Index, step: &Step<O>) -> Entries {
-        let (shared_from, shared) = &step.shared;
+    fn entries_to_write<O: GuardObserver>(&self, from: Index, step: &StepContext<O>) -> Entries {
+        let (shared_from, shared) = &step.shared_entries;
         if *shared_from == from && from.prev().0 + shared.len() as u64 == self.log.last_index().0 {
             shared.clone()
         } else {
@@ -225,11 +230,11 @@ impl Node {
     }
 
     /// Handles a write that has become durable. `last` is the last entry on disk, if the write changed the log.
-    pub(super) fn learn_of_write<O: Observer>(
+    pub(super) fn on_persisted<O: GuardObserver>(
         &mut self,
-        token: Token,
+        token: WriteToken,
         last: Option<(Index, Term)>,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         self.writes.durable = self.writes.durable.max(token.min(self.writes.last));
 
@@ -237,17 +242,17 @@ impl Node {
         // entry may have been deleted and received again (an ABA race). Then a pending write will still delete
         // it from the disk, and a crash could lose it. So ignore writes from before the last truncation.
         if let Some((index, term)) = last
-            && token >= self.writes.last_cut
+            && token >= self.writes.last_truncation
             && self.log.term_at(index) == Some(term)
         {
             self.writes.durable_index = self.writes.durable_index.max(index);
         }
-        self.drop_what_the_snapshot_covers();
+        self.compact_if_snapshot_durable();
 
         // The server's own vote or entries may now complete a majority.
         match self.role {
             Role::Candidate { .. } => self.count_own_vote(step),
-            Role::Leader(_) => self.advance_commit(step),
+            Role::Leader(_) => self.advance_commit_index(step),
             Role::Follower { .. } | Role::PreCandidate { .. } => {}
         }
     }

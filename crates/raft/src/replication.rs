@@ -3,30 +3,30 @@
 //! The file begins with Figure 2: the receiver of AppendEntries, and the leader. Flow control for the optional
 //! pipelining (D10.2.2) comes last.
 
-use super::interface::{Effect, Refused};
-use super::message::{AppendOutcome, Body, ConflictHint};
-use super::node::{Node, Step};
+use super::interface::{Effect, RefusalReason};
+use super::message::{AppendOutcome, ConflictHint, MessageBody};
+use super::node::{Node, StepContext};
 use super::options::Backtracking;
-use super::role::{Leadership, Mode, Progress, Role};
-use super::rules::{Observer, Rule};
-use super::types::{Index, Round, ServerId, Term};
+use super::role::{FollowerProgress, LeaderState, ReplicationMode, Role};
+use super::rules::{GuardObserver, Rule};
+use super::types::{HeartbeatRound, Index, ServerId, Term};
 use super::{Entries, Entry, Payload};
 
 /// The arguments of AppendEntries (Figure 2), apart from term and leaderId.
-pub(super) struct Append {
+pub(super) struct AppendEntriesArgs {
     pub(super) prev_log_index: Index,
     pub(super) prev_log_term: Term,
     pub(super) entries: Entries,
     pub(super) leader_commit: Index,
     /// The leader's heartbeat round, which the reply echoes (D6.4).
-    pub(super) round: Round,
+    pub(super) round: HeartbeatRound,
 }
 
-impl Append {
+impl AppendEntriesArgs {
     /// Builds the reply to this request, which was sent in `term`.
     #[inline]
-    fn reply(&self, term: Term, outcome: AppendOutcome) -> Body {
-        Body::AppendEntriesReply {
+    fn reply(&self, term: Term, outcome: AppendOutcome) -> MessageBody {
+        MessageBody::AppendEntriesReply {
             asked: term,
             prev_index: self.prev_log_index,
             count: self.entries.len() as u64,
@@ -39,16 +39,16 @@ impl Append {
 // Figure 2, the receiver of AppendEntries.
 impl Node {
     /// Handles AppendEntries. The steps are numbered as in Figure 2.
-    pub(super) fn answer_append<O: Observer>(
+    pub(super) fn handle_append_entries<O: GuardObserver>(
         &mut self,
         leader: ServerId,
         term: Term,
-        request: Append,
-        step: &mut Step<O>,
+        request: AppendEntriesArgs,
+        step: &mut StepContext<O>,
     ) {
         // 1. Refuse a request from an older term (§5.1). It must not reset the election timer.
-        if !step.guard(Rule::RefuseStaleAppend, term >= self.term, term, self.term) {
-            if !self.is_leader() && !step.enforces(Rule::AppendTimerOnlyCurrent, term, self.term) {
+        if !step.guard(Rule::RefuseStaleAppend, term >= self.current_term, term, self.current_term) {
+            if !self.is_leader() && !step.enforces(Rule::AppendTimerOnlyCurrent, term, self.current_term) {
                 self.set_election_timer(step);
             }
             self.send_to(leader, request.reply(term, AppendOutcome::Stale), step);
@@ -61,39 +61,39 @@ impl Node {
         }
 
         // There is a leader, so no election is needed, even if step 2 refuses the request (§5.2).
-        self.follow(leader, step);
-        self.hear_leader(step);
+        self.recognise_leader(leader, step);
+        self.record_leader_contact(step);
 
         // 2. Refuse unless the entry at prevLogIndex has prevLogTerm (§5.3).
         let is_heartbeat = request.entries.is_empty();
-        if !self.agrees_at(request.prev_log_index, request.prev_log_term, is_heartbeat, step) {
+        if !self.log_matches_at(request.prev_log_index, request.prev_log_term, is_heartbeat, step) {
             let hint = match self.options.backtracking {
                 Backtracking::StepByOne => None,
-                Backtracking::ConflictHints => Some(self.conflict_at(request.prev_log_index)),
+                Backtracking::ConflictHints => Some(self.conflict_hint_at(request.prev_log_index)),
             };
             self.send_to(leader, request.reply(term, AppendOutcome::Mismatch { hint }), step);
             return;
         }
 
         // 3 and 4. Delete conflicting entries, and append the new ones (§5.3).
-        let last_new = self.store(request.prev_log_index, &request.entries, step);
+        let last_new = self.store_entries(request.prev_log_index, &request.entries, step);
 
         // 5. Advance commitIndex. A server that skips step 2 for heartbeats wrongly trusts its whole log.
         let unchecked = is_heartbeat && !step.rules.is_on(Rule::HeartbeatChecked);
         let last_matching = if unchecked { self.log.last_index() } else { last_new };
-        self.follow_commit(request.leader_commit, last_matching, step);
+        self.follow_leader_commit(request.leader_commit, last_matching, step);
 
         // Success means that the log is on disk up to the last new entry, even in reply to a heartbeat.
-        let write = self.log_under_way(last_new);
+        let write = self.pending_write_up_to(last_new);
         self.send_after(write, leader, request.reply(term, AppendOutcome::Success), step);
     }
 
     /// Accepts `leader` as the leader of the current term. A candidate becomes a follower again (§5.2).
-    pub(super) fn follow<O: Observer>(&mut self, leader: ServerId, step: &mut Step<O>) {
+    pub(super) fn recognise_leader<O: GuardObserver>(&mut self, leader: ServerId, step: &mut StepContext<O>) {
         let is_new_leader = self.leader() != Some(leader);
         if let Role::Follower { leader: known } = &mut self.role {
             *known = Some(leader);
-        } else if step.enforces(Rule::CandidateStepsBack, self.term, self.term) {
+        } else if step.enforces(Rule::CandidateStepsBack, self.current_term, self.current_term) {
             self.become_follower(Some(leader), step);
         }
 
@@ -106,12 +106,12 @@ impl Node {
 
     /// The consistency check (§5.3): whether the log has an entry at `index` with `term`. If so, all earlier
     /// entries match the leader's too, by the Log Matching property.
-    fn agrees_at<O: Observer>(
+    fn log_matches_at<O: GuardObserver>(
         &self,
         index: Index,
         term: Term,
         is_heartbeat: bool,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) -> bool {
         // A snapshot covers only committed entries, and the leader has the same ones (§7).
         if index < self.log.base_index() {
@@ -129,7 +129,7 @@ impl Node {
     }
 
     /// Returns the hint that lets the leader skip a whole term after a mismatch at `index` (end of §5.3).
-    fn conflict_at(&self, index: Index) -> ConflictHint {
+    fn conflict_hint_at(&self, index: Index) -> ConflictHint {
         match self.log.term_at(index) {
             Some(term) => ConflictHint { term: Some(term), index: self.log.first_index_of_term_at(index) },
             None => ConflictHint { term: None, index: self.log.last_index().next() },
@@ -138,7 +138,12 @@ impl Node {
 
     /// Steps 3 and 4 of AppendEntries (§5.3): stores `entries` after `prev_index`. Returns the index of the
     /// last new entry.
-    fn store<O: Observer>(&mut self, prev_index: Index, entries: &Entries, step: &mut Step<O>) -> Index {
+    fn store_entries<O: GuardObserver>(
+        &mut self,
+        prev_index: Index,
+        entries: &Entries,
+        step: &mut StepContext<O>,
+    ) -> Index {
         let last_index = self.log.last_index();
         let prev_index = prev_index.min(last_index);
         let last_new = Index(prev_index.0.saturating_add(entries.len() as u64));
@@ -173,14 +178,14 @@ impl Node {
 
         // Schedule the disk write. If all entries are new, it shares them with the request.
         if last_kept == prev_index {
-            step.shared = (prev_index.next(), entries.clone());
+            step.shared_entries = (prev_index.next(), entries.clone());
         }
         let truncated = last_kept < last_index;
         if truncated {
-            self.log_is_cut();
+            self.mark_log_truncated();
         }
         if truncated || self.log.last_index() > last_kept {
-            self.log_changes(last_kept.next(), step);
+            self.mark_log_changed(last_kept.next(), step);
         }
         last_new
     }
@@ -200,18 +205,23 @@ impl Node {
     }
 
     /// Step 5 of AppendEntries (Figure 2): raises commitIndex towards leaderCommit.
-    fn follow_commit<O: Observer>(&mut self, leader_commit: Index, last_new: Index, step: &mut Step<O>) {
-        if leader_commit > self.commit {
+    fn follow_leader_commit<O: GuardObserver>(
+        &mut self,
+        leader_commit: Index,
+        last_new: Index,
+        step: &mut StepContext<O>,
+    ) {
+        if leader_commit > self.commit_index {
             // Stop at the last new entry: later entries of this log may differ from the leader's.
             let up_to_last_new = leader_commit.min(last_new);
             let up_to_log_end = leader_commit.min(self.log.last_index());
             let committed = step.choose(Rule::CommitUpToLastNew, up_to_last_new, up_to_log_end);
-            self.commit = self.commit.max(committed);
+            self.commit_index = self.commit_index.max(committed);
         }
 
         // Drop a partly received snapshot once the entries that it covers are committed here.
-        if self.incoming.as_ref().is_some_and(|incoming| incoming.index <= self.commit) {
-            self.incoming = None;
+        if self.incoming_snapshot.as_ref().is_some_and(|incoming| incoming.index <= self.commit_index) {
+            self.incoming_snapshot = None;
         }
     }
 }
@@ -220,31 +230,31 @@ impl Node {
 impl Node {
     /// Appends clients' commands to the log and replicates them. A client gets its result only once the entry
     /// is applied (§5.3).
-    pub(super) fn propose<O: Observer>(&mut self, payloads: Vec<Payload>, step: &mut Step<O>) {
+    pub(super) fn propose<O: GuardObserver>(&mut self, payloads: Vec<Payload>, step: &mut StepContext<O>) {
         // Other servers redirect the client to the leader, if they know it (§8).
         if !self.is_leader() {
             step.effects.push(Effect::NotLeader(self.leader()));
             return;
         }
         if let Some(to) = self.transferring() {
-            step.effects.push(Effect::Refused(Refused::Transferring { to }));
+            step.effects.push(Effect::Refused(RefusalReason::Transferring { to }));
             return;
         }
 
         let first_index = self.log.last_index().next();
         for payload in payloads {
-            self.log.push(Entry { term: self.term, payload });
+            self.log.push(Entry { term: self.current_term, payload });
         }
-        self.log_changes(first_index, step);
-        step.effects.push(Effect::Accepted(first_index, self.term));
+        self.mark_log_changed(first_index, step);
+        step.effects.push(Effect::Accepted(first_index, self.current_term));
 
-        self.send_to_all(step);
+        self.replicate_to_all(step);
     }
 
     /// Appends an entry to the leader's own log, which only ever grows (Leader Append-Only, Figure 3).
-    pub(super) fn append<O: Observer>(&mut self, entry: Entry, step: &mut Step<O>) {
+    pub(super) fn append<O: GuardObserver>(&mut self, entry: Entry, step: &mut StepContext<O>) {
         self.log.push(entry);
-        self.log_changes(self.log.last_index(), step);
+        self.mark_log_changed(self.log.last_index(), step);
     }
 
     /// Builds the AppendEntries for `peer`, with as many entries from nextIndex on as fit (§5.3). If those
@@ -252,51 +262,51 @@ impl Node {
     pub(super) fn append_request_for(
         &self,
         peer: ServerId,
-        leadership: &Leadership,
+        leadership: &LeaderState,
         get_entries: impl FnOnce(Index, u64) -> Entries,
-    ) -> Body {
-        if let Some(request) = self.snapshot_piece_for(peer, leadership) {
+    ) -> MessageBody {
+        if let Some(request) = self.snapshot_request_for(peer, leadership) {
             return request;
         }
 
         let progress = &leadership.progress[peer.slot()];
         let prev_index = progress.next.prev();
-        let limit = u64::from(self.options.max_entries.max(1)).min(self.room(progress));
-        Body::AppendEntries {
+        let limit = u64::from(self.options.max_entries.max(1)).min(self.free_window(progress));
+        MessageBody::AppendEntries {
             prev_index,
             prev_term: self.log.term_at(prev_index).unwrap_or_default(),
             entries: get_entries(progress.next, limit),
-            leader_commit: self.commit,
+            leader_commit: self.commit_index,
             round: leadership.round,
         }
     }
 
     /// Handles the reply to an AppendEntries that carried `count` entries after `prev_index`.
-    pub(super) fn learn_from_reply<O: Observer>(
+    pub(super) fn handle_append_entries_reply<O: GuardObserver>(
         &mut self,
         follower: ServerId,
         prev_index: Index,
         count: u64,
         outcome: AppendOutcome,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         match outcome {
             AppendOutcome::Success => {
                 let last_sent = Index(prev_index.0.saturating_add(count));
-                self.follower_stored(follower, last_sent, step);
+                self.advance_match_index(follower, last_sent, step);
             }
-            AppendOutcome::Mismatch { hint } => self.follower_differs(follower, prev_index, hint, step),
+            AppendOutcome::Mismatch { hint } => self.backtrack_next_index(follower, prev_index, hint, step),
             // A refusal because of the term says nothing about the follower's log.
             AppendOutcome::Stale => {}
         }
     }
 
     /// Updates matchIndex and nextIndex after a follower has stored the log up to `last_sent` (§5.3).
-    pub(super) fn follower_stored<O: Observer>(
+    pub(super) fn advance_match_index<O: GuardObserver>(
         &mut self,
         follower: ServerId,
         last_sent: Index,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         // The reply covers only what its request carried. The leader's log may have grown since.
         let last_index = self.log.last_index();
@@ -307,7 +317,7 @@ impl Node {
         let progress = &mut leadership.progress[follower.slot()];
         let advanced = match_index > progress.matched;
         let ends_probing = match_index >= progress.matched
-            && !matches!(progress.mode, Mode::Replicate)
+            && !matches!(progress.mode, ReplicationMode::Replicate)
             && match_index >= self.log.base_index();
         if !advanced && !ends_probing {
             return;
@@ -318,7 +328,7 @@ impl Node {
         let pipelining = self.options.window > 0;
         if ends_probing {
             // The leader now knows where the logs match, and still has all entries after that point.
-            progress.mode = Mode::Replicate;
+            progress.mode = ReplicationMode::Replicate;
             if pipelining {
                 progress.next = match_index.next();
             }
@@ -327,41 +337,42 @@ impl Node {
 
         let has_more = progress.next <= last_index;
         if advanced {
-            self.advance_commit(step);
+            self.advance_commit_index(step);
             self.advance_transfer(step);
             self.advance_catch_up(step);
         }
         if has_more && (advanced || pipelining) {
-            self.send_what_fits(follower, step);
+            self.replicate_to(follower, step);
         }
     }
 
     /// Lowers nextIndex and retries, after a follower's consistency check failed at `prev_index` (§5.3).
-    fn follower_differs<O: Observer>(
+    fn backtrack_next_index<O: GuardObserver>(
         &mut self,
         follower: ServerId,
         prev_index: Index,
         hint: Option<ConflictHint>,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
-        let Some(Progress { next, matched, mode, .. }) = self.progress(follower) else { return };
+        let Some(FollowerProgress { next, matched, mode, .. }) = self.progress(follower) else { return };
 
         // Only the reply to the latest attempt counts. With pipelining, any request in flight may be the one
         // that was lost or overtaken.
-        let pipelining = mode == Mode::Replicate && self.options.window > 0;
+        let pipelining = mode == ReplicationMode::Replicate && self.options.window > 0;
         let is_latest = prev_index.next() == next || pipelining;
         let in_range = matched < prev_index && prev_index < next;
-        if !is_latest || !in_range || matches!(mode, Mode::Snapshot { .. }) {
+        if !is_latest || !in_range || matches!(mode, ReplicationMode::Snapshot { .. }) {
             return;
         }
 
         // The logs match at matchIndex and differ at `prev_index`, so the next attempt lies between the two.
         // A pipeline restarts after the last acknowledged entry.
-        let next_index = if pipelining { matched.next() } else { self.back_from(prev_index, hint) };
-        if let Some(leadership) = self.leading_mut() {
+        let next_index =
+            if pipelining { matched.next() } else { self.next_index_after_mismatch(prev_index, hint) };
+        if let Some(leadership) = self.leadership_mut() {
             let progress = &mut leadership.progress[follower.slot()];
             progress.next = next_index.clamp(matched.next(), prev_index);
-            progress.mode = Mode::Probe { sent: false };
+            progress.mode = ReplicationMode::Probe { sent: false };
         }
 
         self.send_request(follower, step);
@@ -369,7 +380,7 @@ impl Node {
 
     /// Returns the nextIndex to try after a mismatch at `prev_index`: one less than before, unless a hint
     /// allows a jump (end of §5.3).
-    fn back_from(&self, prev_index: Index, hint: Option<ConflictHint>) -> Index {
+    fn next_index_after_mismatch(&self, prev_index: Index, hint: Option<ConflictHint>) -> Index {
         let (Some(hint), Backtracking::ConflictHints) = (hint, self.options.backtracking) else {
             return prev_index;
         };
@@ -383,14 +394,14 @@ impl Node {
 
     /// Commits up to the highest index N that a majority has stored, if entry N is from the current term
     /// (the last rule of Figure 2; §5.3, §5.4.2).
-    pub(super) fn advance_commit<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn advance_commit_index<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         // The leader's own copy counts only once it is on disk (D10.2.1).
         let last_index = self.log.last_index();
         let own_match = step.choose(Rule::LeaderCountsSelfWhenDurable, self.durable_index(), last_index);
 
-        let majority_match = self.stored_on_majority(own_match, step);
+        let majority_match = self.majority_match_index(own_match, step);
         let n = step.choose(Rule::CommitAfterQuorum, majority_match, last_index);
-        if n <= self.commit {
+        if n <= self.commit_index {
             return;
         }
 
@@ -398,9 +409,14 @@ impl Node {
         // and overwrite it (Figure 8). It is committed together with a later entry from the current term.
         // Terms never decrease along the log, so if this N fails the check, every lower N does.
         let term = self.log.term_at(n);
-        if step.guard(Rule::CommitOnlyCurrentTerm, term == Some(self.term), term, Some(self.term)) {
-            self.commit = n;
-            self.follow_committed_configuration(step);
+        if step.guard(
+            Rule::CommitOnlyCurrentTerm,
+            term == Some(self.current_term),
+            term,
+            Some(self.current_term),
+        ) {
+            self.commit_index = n;
+            self.advance_membership_change(step);
         }
     }
 }
@@ -408,9 +424,9 @@ impl Node {
 // Flow control: how much the leader sends, with and without pipelining (D10.2.2).
 impl Node {
     /// Sends new entries to every member, as far as flow control allows.
-    pub(super) fn send_to_all<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn replicate_to_all<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         for peer in self.configuration.members().iter() {
-            self.send_what_fits(peer, step);
+            self.replicate_to(peer, step);
         }
     }
 
@@ -418,7 +434,7 @@ impl Node {
     ///
     /// Without pipelining, or while probing, that is one request. With pipelining, requests are sent until the
     /// window is full. Entries that must wait go together in a later request, so batches grow with the load.
-    fn send_what_fits<O: Observer>(&mut self, peer: ServerId, step: &mut Step<O>) {
+    fn replicate_to<O: GuardObserver>(&mut self, peer: ServerId, step: &mut StepContext<O>) {
         while let Some(before) = self.progress(peer)
             && self.may_send(peer, &before)
         {
@@ -431,22 +447,24 @@ impl Node {
         }
     }
 
-    fn may_send(&self, peer: ServerId, progress: &Progress) -> bool {
+    fn may_send(&self, peer: ServerId, progress: &FollowerProgress) -> bool {
         // A late reply from a removed server must not trigger more requests.
         if !self.configuration.members().contains(peer) {
             return false;
         }
 
         match progress.mode {
-            Mode::Snapshot { .. } => false,
+            ReplicationMode::Snapshot { .. } => false,
             _ if self.options.window == 0 => true,
-            Mode::Probe { sent } => !sent,
-            Mode::Replicate => self.room(progress) > 0 && progress.next <= self.log.last_index(),
+            ReplicationMode::Probe { sent } => !sent,
+            ReplicationMode::Replicate => {
+                self.free_window(progress) > 0 && progress.next <= self.log.last_index()
+            }
         }
     }
 
     /// Returns how many more entries may be in flight to a follower.
-    fn room(&self, progress: &Progress) -> u64 {
+    fn free_window(&self, progress: &FollowerProgress) -> u64 {
         let window = u64::from(self.options.window);
         if window == 0 {
             return u64::MAX;
@@ -455,24 +473,29 @@ impl Node {
         // The entries between matchIndex and nextIndex are sent but not acknowledged.
         let in_flight = progress.next.prev().0.saturating_sub(progress.matched.0);
         match progress.mode {
-            Mode::Replicate => window.saturating_sub(in_flight),
-            Mode::Probe { .. } | Mode::Snapshot { .. } => window,
+            ReplicationMode::Replicate => window.saturating_sub(in_flight),
+            ReplicationMode::Probe { .. } | ReplicationMode::Snapshot { .. } => window,
         }
     }
 
     /// Updates a follower's progress for a request that is being sent. With pipelining, nextIndex advances
     /// without waiting for the reply.
-    pub(super) fn note_sent(&mut self, peer: ServerId, request: &Body) {
+    pub(super) fn record_sent(&mut self, peer: ServerId, request: &MessageBody) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let progress = &mut leadership.progress[peer.slot()];
 
         match (request, &mut progress.mode) {
-            (Body::AppendEntries { .. }, Mode::Probe { sent }) => *sent = true,
-            (Body::AppendEntries { entries, .. }, Mode::Replicate) if self.options.window > 0 => {
+            (MessageBody::AppendEntries { .. }, ReplicationMode::Probe { sent }) => *sent = true,
+            (MessageBody::AppendEntries { entries, .. }, ReplicationMode::Replicate)
+                if self.options.window > 0 =>
+            {
                 progress.next.0 += entries.len() as u64;
             }
-            (Body::InstallSnapshot { .. }, mode @ (Mode::Probe { .. } | Mode::Replicate)) => {
-                *mode = Mode::Snapshot { offset: 0 };
+            (
+                MessageBody::InstallSnapshot { .. },
+                mode @ (ReplicationMode::Probe { .. } | ReplicationMode::Replicate),
+            ) => {
+                *mode = ReplicationMode::Snapshot { offset: 0 };
                 if let Some(snapshot) = &self.snapshot {
                     leadership.sending.insert(peer, snapshot.clone());
                 }

@@ -2,11 +2,11 @@
 
 use super::interface::Effect;
 use super::log::Entries;
-use super::message::{Body, Message};
-use super::node::{Node, Step};
+use super::message::{Message, MessageBody};
+use super::node::{Node, StepContext};
 use super::role::Role;
-use super::rules::{Observer, Rule, Rules};
-use super::types::{Index, ServerId, Token};
+use super::rules::{GuardObserver, Rule, Rules};
+use super::types::{Index, ServerId, WriteToken};
 
 impl Node {
     /// Returns the request that this server would send to `peer` now: a candidate's RequestVote or PreVote,
@@ -37,14 +37,14 @@ impl Node {
             Role::PreCandidate { .. } | Role::Candidate { .. } => self.vote_request_for(peer)?,
             Role::Leader(leadership) => self.append_request_for(peer, leadership, entries),
         };
-        Some(Message { from: self.id, to: peer, term: self.term, body })
+        Some(Message { from: self.id, to: peer, term: self.current_term, body })
     }
 
     /// Returns the effect that sends [`Node::rpc_for`]'s request, for callers that trigger single requests
     /// manually.
     #[must_use]
     pub fn send_for(&self, peer: ServerId, rules: Rules) -> Option<Effect> {
-        self.rpc_for(peer).map(|message| self.sent_by_hand(message, rules))
+        self.rpc_for(peer).map(|message| self.manual_send_effect(message, rules))
     }
 
     /// Returns an empty AppendEntries for `peer`, even if it lacks entries. `None` if this server is not the
@@ -52,25 +52,28 @@ impl Node {
     #[must_use]
     pub fn heartbeat_for(&self, peer: ServerId) -> Option<Message> {
         let request = self.request_for(peer, |_, _| Entries::default());
-        request.filter(|message| matches!(message.body, Body::AppendEntries { .. }))
+        request.filter(|message| matches!(message.body, MessageBody::AppendEntries { .. }))
     }
 
     /// Returns the effect that sends [`Node::heartbeat_for`]'s request.
     #[must_use]
     pub fn send_heartbeat_for(&self, peer: ServerId, rules: Rules) -> Option<Effect> {
-        self.heartbeat_for(peer).map(|message| self.sent_by_hand(message, rules))
+        self.heartbeat_for(peer).map(|message| self.manual_send_effect(message, rules))
     }
 
-    fn sent_by_hand(&self, message: Message, rules: Rules) -> Effect {
-        let write =
-            if rules.is_on(Rule::ReplyAfterFsync) { self.request_waits_for(&message.body) } else { None };
+    fn manual_send_effect(&self, message: Message, rules: Rules) -> Effect {
+        let write = if rules.is_on(Rule::ReplyAfterFsync) {
+            self.pending_write_for_request(&message.body)
+        } else {
+            None
+        };
         Effect::Send(message, write)
     }
 
     /// Sends `peer` the request that [`Node::rpc_for`] describes, if there is one.
-    pub(super) fn send_request<O: Observer>(&mut self, peer: ServerId, step: &mut Step<O>) {
+    pub(super) fn send_request<O: GuardObserver>(&mut self, peer: ServerId, step: &mut StepContext<O>) {
         // Most followers need the same entries, so copy them out of the log only once.
-        let (shared_from, shared) = &mut step.shared;
+        let (shared_from, shared) = &mut step.shared_entries;
         let request = self.request_for(peer, |from, limit| {
             let available = self.log.last_index().next().0.saturating_sub(from.0);
             if from != *shared_from || shared.len() as u64 != available.min(limit) {
@@ -81,8 +84,8 @@ impl Node {
         });
         let Some(request) = request else { return };
 
-        self.note_sent(peer, &request.body);
-        let write = self.request_waits_for(&request.body);
+        self.record_sent(peer, &request.body);
+        let write = self.pending_write_for_request(&request.body);
         self.send(request, write, step);
     }
 
@@ -90,36 +93,46 @@ impl Node {
     ///
     /// Term and vote must be on disk. A leader may write its entries while they travel (D10.2.1), unless
     /// `write_before_send` is set.
-    fn request_waits_for(&self, request: &Body) -> Option<Token> {
+    fn pending_write_for_request(&self, request: &MessageBody) -> Option<WriteToken> {
         match request {
-            Body::AppendEntries { prev_index, entries, .. } if self.options.write_before_send => {
-                self.log_under_way(Index(prev_index.0 + entries.len() as u64))
+            MessageBody::AppendEntries { prev_index, entries, .. } if self.options.write_before_send => {
+                self.pending_write_up_to(Index(prev_index.0 + entries.len() as u64))
             }
-            _ => self.hard_state_under_way(),
+            _ => self.pending_hard_state_write(),
         }
     }
 
     /// Sends `body` to `peer` as soon as currentTerm and votedFor are on disk.
     #[inline]
-    pub(super) fn send_to<O: Observer>(&self, peer: ServerId, body: Body, step: &mut Step<O>) {
-        self.send_after(self.hard_state_under_way(), peer, body, step);
+    pub(super) fn send_to<O: GuardObserver>(
+        &self,
+        peer: ServerId,
+        body: MessageBody,
+        step: &mut StepContext<O>,
+    ) {
+        self.send_after(self.pending_hard_state_write(), peer, body, step);
     }
 
     /// Sends `body` to `peer` as soon as `write` is durable, or at once if it is `None`.
-    pub(super) fn send_after<O: Observer>(
+    pub(super) fn send_after<O: GuardObserver>(
         &self,
-        write: Option<Token>,
+        write: Option<WriteToken>,
         peer: ServerId,
-        body: Body,
-        step: &mut Step<O>,
+        body: MessageBody,
+        step: &mut StepContext<O>,
     ) {
-        let message = Message { from: self.id, to: peer, term: self.term, body };
+        let message = Message { from: self.id, to: peer, term: self.current_term, body };
         self.send(message, write, step);
     }
 
     /// Sends a message once `write` is durable. If it left earlier, a crash could make this server forget a
     /// term, a vote or an entry that the receiver relies on (Figure 2, persistent state).
-    fn send<O: Observer>(&self, message: Message, mut write: Option<Token>, step: &mut Step<O>) {
+    fn send<O: GuardObserver>(
+        &self,
+        message: Message,
+        mut write: Option<WriteToken>,
+        step: &mut StepContext<O>,
+    ) {
         if write.is_some() {
             write = step.choose(Rule::ReplyAfterFsync, write, None);
         }

@@ -1,11 +1,14 @@
 //! The roles of a server (§5.1), and the volatile state that belongs to each.
 
-use super::config::Change;
+use super::config::ConfigChange;
 use super::snapshots::Snapshot;
-use super::types::{Index, MAX_SERVERS, ReadId, ReadMode, Round, ServerId, ServerSet, Term};
+use super::types::{HeartbeatRound, Index, MAX_SERVERS, ReadId, ReadMode, ServerId, ServerSet, Term};
 use crate::collections::Map;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::role::*;
 
 /// A server's role, with the state that exists only in that role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +37,7 @@ pub enum Role {
         transfer: bool,
     },
     /// Accepts clients' commands and replicates the log (§5.3).
-    Leader(Box<Leadership>),
+    Leader(Box<LeaderState>),
 }
 
 /// The name of a role.
@@ -66,9 +69,9 @@ impl Role {
 
 /// A leader's volatile state. Figure 2 needs only `progress`, which holds nextIndex and matchIndex.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Leadership {
+pub struct LeaderState {
     /// Each follower's progress, indexed by [`ServerId::slot`]. The leader's own slot is unused.
-    pub progress: [Progress; MAX_SERVERS as usize],
+    pub progress: [FollowerProgress; MAX_SERVERS as usize],
     /// The snapshot being sent to each follower. It stays the same even if the leader takes a newer one
     /// meanwhile.
     pub sending: Map<ServerId, Arc<Snapshot>>,
@@ -77,13 +80,13 @@ pub struct Leadership {
     /// Whether the CheckQuorum timer is running.
     pub checks_quorum: bool,
     /// The transfer of leadership that is under way (D3.10).
-    pub transfer: Option<Transfer>,
+    pub transfer: Option<LeadershipTransfer>,
     /// Whether this leader has sent TimeoutNow, which invalidates leases for the rest of its term.
     pub handed_over: bool,
     /// The latest heartbeat round that was started (D6.4).
-    pub round: Round,
+    pub round: HeartbeatRound,
     /// The latest heartbeat round that a majority has answered.
-    pub confirmed: Round,
+    pub confirmed: HeartbeatRound,
     /// The pending reads, oldest first.
     pub reads: Vec<PendingRead>,
     /// The current lease and its renewal, in alternating slots ([`Timer::LEASES`](super::Timer::LEASES)).
@@ -94,21 +97,21 @@ pub struct Leadership {
 
 /// The leader's record of how much of its log a follower has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Progress {
+pub struct FollowerProgress {
     /// nextIndex: the next entry to send.
     pub next: Index,
     /// matchIndex: the index up to which the follower's log is known to match the leader's.
     pub matched: Index,
     /// How the leader currently replicates to this follower.
-    pub mode: Mode,
+    pub mode: ReplicationMode,
     /// The latest heartbeat round that this follower has answered.
-    pub round: Round,
+    pub round: HeartbeatRound,
 }
 
 /// How a leader replicates to a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Mode {
+pub enum ReplicationMode {
     /// The leader searches for the last index at which the logs match.
     Probe {
         /// Whether a probe awaits its reply. Matters only with pipelining.
@@ -123,15 +126,15 @@ pub enum Mode {
     },
 }
 
-impl Default for Mode {
-    fn default() -> Mode {
-        Mode::Probe { sent: false }
+impl Default for ReplicationMode {
+    fn default() -> ReplicationMode {
+        ReplicationMode::Probe { sent: false }
     }
 }
 
 /// A transfer of leadership under way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Transfer {
+pub struct LeadershipTransfer {
     /// The server that should become leader.
     pub to: ServerId,
     /// Whether TimeoutNow has been sent.
@@ -164,7 +167,7 @@ pub struct PendingRead {
     /// committed an entry of its own term.
     pub index: Option<Index>,
     /// The heartbeat round that a majority must answer first.
-    pub round: Option<Round>,
+    pub round: Option<HeartbeatRound>,
 }
 
 /// The state of one of a leader's two lease slots (D6.4.1).
@@ -174,7 +177,7 @@ pub enum Lease {
     #[default]
     None,
     /// The lease becomes valid once a majority answers this round. Its timer started with the round.
-    Earning(Round),
+    Earning(HeartbeatRound),
     /// The lease is valid until its timer fires.
     Held,
 }
@@ -186,18 +189,18 @@ pub struct CatchUp {
     /// The servers that are catching up.
     pub servers: ServerSet,
     /// The membership change to make once they have caught up.
-    pub change: Change,
+    pub change: ConfigChange,
     /// The number of the current round, from 1.
     pub round: u32,
     /// The index that the servers must reach in this round.
     pub target: Index,
     /// Whether the round is within its time limit.
-    pub pace: Pace,
+    pub pace: CatchUpStatus,
 }
 
 /// The status of a round in which new servers catch up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Pace {
+pub enum CatchUpStatus {
     /// The round has taken less than an election timeout so far.
     InTime,
     /// The round has exceeded an election timeout, so another must follow.

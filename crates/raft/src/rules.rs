@@ -6,10 +6,13 @@
 //! observer, a decision costs only its comparison and one bit test.
 
 use super::config::Configuration;
-use super::types::{Index, Round, ServerId, ServerSet, Term, Token};
-use crate::i18n::{Said, say};
+use super::types::{HeartbeatRound, Index, ServerId, ServerSet, Term, WriteToken};
+use crate::i18n::{LocalizedText, say};
 use crate::spelling::nearest;
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::compat::rules::*;
 
 macro_rules! rules {
     ($($(#[doc = $doc:literal])+ $rule:ident = $name:literal, $section:literal;)+) => {
@@ -163,13 +166,13 @@ rules! {
 impl Rule {
     /// Returns the rule's translatable title.
     #[must_use]
-    pub fn title(self) -> Said {
+    pub fn title(self) -> LocalizedText {
         say!("rule-title", rule = self.name())
     }
 
     /// What happens while the rule is off, in a sentence.
     #[must_use]
-    pub fn off(self) -> Said {
+    pub fn off(self) -> LocalizedText {
         say!("rule-turned-off", rule = self.name())
     }
 }
@@ -261,7 +264,7 @@ impl<'de> Deserialize<'de> for Rules {
 /// A value that a rule's decision compared, kept to explain the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Value {
+pub enum GuardValue {
     /// A boolean.
     Flag(bool),
     /// A number of servers or entries.
@@ -281,29 +284,29 @@ pub enum Value {
     /// A range of microseconds.
     RangeUs(u64, u64),
     /// The disk write that a message waits for, if any.
-    Write(Option<Token>),
+    Write(Option<WriteToken>),
     /// A heartbeat round.
-    Round(Round),
+    Round(HeartbeatRound),
     /// A configuration.
     Configuration(Configuration),
 }
 
 macro_rules! values {
     ($($type:ty => $variant:ident),+ $(,)?) => {
-        $(impl From<$type> for Value {
-            fn from(value: $type) -> Value {
-                Value::$variant(value)
+        $(impl From<$type> for GuardValue {
+            fn from(value: $type) -> GuardValue {
+                GuardValue::$variant(value)
             }
         })+
     };
 }
 values!(bool => Flag, u32 => Count, Term => Term, Option<Term> => EntryTerm, Index => Index,
-        Option<ServerId> => Server, ServerSet => Servers, Option<Token> => Write, Round => Round,
+        Option<ServerId> => Server, ServerSet => Servers, Option<WriteToken> => Write, HeartbeatRound => Round,
         Configuration => Configuration);
 
-impl From<(Term, Index)> for Value {
-    fn from((term, index): (Term, Index)) -> Value {
-        Value::End(term, index)
+impl From<(Term, Index)> for GuardValue {
+    fn from((term, index): (Term, Index)) -> GuardValue {
+        GuardValue::End(term, index)
     }
 }
 
@@ -318,9 +321,9 @@ pub struct Guard {
     /// equal.
     pub held: bool,
     /// For a guard, the checked value. For a choice, the right value.
-    pub left: Value,
+    pub left: GuardValue,
     /// For a guard, the value that `left` is compared with. For a choice, the wrong value.
-    pub right: Value,
+    pub right: GuardValue,
 }
 
 impl Guard {
@@ -338,7 +341,7 @@ impl Guard {
 }
 
 /// Receives a record of every decision that a rule makes.
-pub trait Observer {
+pub trait GuardObserver {
     /// Whether this observer wants records. The answer must not change while it observes. If it is a constant
     /// `false`, the reporting compiles away.
     fn watches(&self) -> bool;
@@ -351,7 +354,7 @@ pub trait Observer {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Unobserved;
 
-impl Observer for Unobserved {
+impl GuardObserver for Unobserved {
     fn watches(&self) -> bool {
         false
     }
@@ -359,7 +362,7 @@ impl Observer for Unobserved {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Observer for Vec<Guard> {
+impl GuardObserver for Vec<Guard> {
     fn watches(&self) -> bool {
         true
     }
@@ -371,13 +374,13 @@ impl Observer for Vec<Guard> {
 
 /// Returns true if the condition `held` or `rule` is off, and reports the decision to the observer.
 #[inline]
-pub fn guard<O: Observer>(
+pub fn guard<O: GuardObserver>(
     rules: Rules,
     observer: &mut O,
     rule: Rule,
     held: bool,
-    left: impl Into<Value>,
-    right: impl Into<Value>,
+    left: impl Into<GuardValue>,
+    right: impl Into<GuardValue>,
 ) -> bool {
     let on = rules.is_on(rule);
     if observer.watches() {
@@ -388,7 +391,7 @@ pub fn guard<O: Observer>(
 
 /// Returns `right`, or `wrong` if `rule` is off, and reports the decision to the observer.
 #[inline]
-pub fn choose<O: Observer, T: Copy + Into<Value>>(
+pub fn choose<O: GuardObserver, T: Copy + Into<GuardValue>>(
     rules: Rules,
     observer: &mut O,
     rule: Rule,

@@ -4,13 +4,13 @@
 //! receives the snapshot instead, in chunks (Figure 13).
 
 use super::config::Configuration;
-use super::interface::{Effect, Refused};
-use super::message::{Body, Chunk, SnapshotOutcome};
-use super::node::{Node, Step};
+use super::interface::{Effect, RefusalReason};
+use super::message::{MessageBody, SnapshotChunk, SnapshotOutcome};
+use super::node::{Node, StepContext};
 use super::persistence::SnapshotWrite;
-use super::role::{Leadership, Mode};
-use super::rules::{Observer, Rule};
-use super::types::{Index, Round, ServerId, Term};
+use super::role::{LeaderState, ReplicationMode};
+use super::rules::{GuardObserver, Rule};
+use super::types::{HeartbeatRound, Index, ServerId, Term};
 use std::sync::Arc;
 
 /// The state machine's state after some entry, with Raft's metadata for that entry.
@@ -28,72 +28,77 @@ pub struct Snapshot {
 
 /// The part of a leader's snapshot received so far. A crash loses it, and the leader starts over.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Incoming {
+pub(super) struct IncomingSnapshot {
     /// The sender's term. Chunks from different leaders must not be mixed.
-    asked: Term,
+    leader_term: Term,
     /// The last index that the snapshot covers.
     pub(super) index: Index,
     term: Term,
     data: Vec<u8>,
 }
 
-impl Incoming {
+impl IncomingSnapshot {
     pub(super) fn received(&self) -> u64 {
         self.data.len() as u64
     }
 }
 
 /// The arguments of InstallSnapshot (Figure 13), apart from term and leaderId.
-pub(super) struct Piece {
+pub(super) struct InstallSnapshotArgs {
     pub(super) last_index: Index,
     pub(super) last_term: Term,
     pub(super) configuration: Configuration,
     pub(super) offset: u64,
-    pub(super) data: Chunk,
+    pub(super) data: SnapshotChunk,
     pub(super) done: bool,
-    pub(super) round: Round,
+    pub(super) round: HeartbeatRound,
 }
 
-impl Piece {
+impl InstallSnapshotArgs {
     /// Builds the reply to this request, which was sent in `term`.
-    fn reply(&self, term: Term, outcome: SnapshotOutcome) -> Body {
-        let Piece { last_index, offset, round, .. } = *self;
-        Body::InstallSnapshotReply { asked: term, last_index, offset, outcome, round }
+    fn reply(&self, term: Term, outcome: SnapshotOutcome) -> MessageBody {
+        let InstallSnapshotArgs { last_index, offset, round, .. } = *self;
+        MessageBody::InstallSnapshotReply { asked: term, last_index, offset, outcome, round }
     }
 }
 
 // Taking a snapshot.
 impl Node {
     /// Asks the state machine for a snapshot if enough entries were applied since the last one.
-    pub(super) fn ask_for_snapshot<O: Observer>(&mut self, step: &mut Step<O>) {
+    pub(super) fn request_snapshot_if_due<O: GuardObserver>(&mut self, step: &mut StepContext<O>) {
         let every = u64::from(self.options.snapshot_every);
-        let applied = self.applied.0.saturating_sub(self.log.base_index().0);
-        if every > 0 && applied >= every && self.taken.is_none() {
+        let applied = self.last_applied.0.saturating_sub(self.log.base_index().0);
+        if every > 0 && applied >= every && self.pending_snapshot.is_none() {
             step.effects.push(Effect::TakeSnapshot);
         }
     }
 
     /// Writes the state machine's snapshot at `index` to disk, with the configuration at that index. The log
     /// is compacted only once the write is durable.
-    pub(super) fn take_snapshot<O: Observer>(&mut self, index: Index, data: Arc<[u8]>, step: &mut Step<O>) {
+    pub(super) fn take_snapshot<O: GuardObserver>(
+        &mut self,
+        index: Index,
+        data: Arc<[u8]>,
+        step: &mut StepContext<O>,
+    ) {
         let term = match self.log.get(index) {
-            Some(entry) if index <= self.applied && self.taken.is_none() => entry.term,
+            Some(entry) if index <= self.last_applied && self.pending_snapshot.is_none() => entry.term,
             _ => {
-                step.effects.push(Effect::Refused(Refused::NothingToCompact));
+                step.effects.push(Effect::Refused(RefusalReason::NothingToCompact));
                 return;
             }
         };
 
         let configuration = *self.log.configuration_at(index);
         let snapshot = Arc::new(Snapshot { index, term, configuration, data });
-        self.taken = Some((self.next_token(), Arc::clone(&snapshot)));
+        self.pending_snapshot = Some((self.next_token(), Arc::clone(&snapshot)));
         step.snapshot = Some(SnapshotWrite { snapshot, keep: true });
     }
 
     /// Compacts the log if this server's pending snapshot has reached the disk.
-    pub(super) fn drop_what_the_snapshot_covers(&mut self) {
-        if self.taken.as_ref().is_some_and(|(token, _)| *token <= self.writes.durable)
-            && let Some((_, snapshot)) = self.taken.take()
+    pub(super) fn compact_if_snapshot_durable(&mut self) {
+        if self.pending_snapshot.as_ref().is_some_and(|(token, _)| *token <= self.writes.durable)
+            && let Some((_, snapshot)) = self.pending_snapshot.take()
         {
             let Snapshot { index, term, configuration, .. } = *snapshot;
             self.log.compact(index, term, configuration, true);
@@ -106,10 +111,14 @@ impl Node {
 impl Node {
     /// Builds the next InstallSnapshot for `peer`. Returns `None` if the log still has the entries that it
     /// needs.
-    pub(super) fn snapshot_piece_for(&self, peer: ServerId, leadership: &Leadership) -> Option<Body> {
+    pub(super) fn snapshot_request_for(
+        &self,
+        peer: ServerId,
+        leadership: &LeaderState,
+    ) -> Option<MessageBody> {
         let progress = &leadership.progress[peer.slot()];
         let (snapshot, from) = match progress.mode {
-            Mode::Snapshot { offset } => (leadership.sending.get(&peer)?, offset),
+            ReplicationMode::Snapshot { offset } => (leadership.sending.get(&peer)?, offset),
             _ if progress.next <= self.log.base_index() => (self.snapshot.as_ref()?, 0),
             _ => return None,
         };
@@ -118,45 +127,45 @@ impl Node {
         let chunk_size = self.options.snapshot_chunk as usize;
         let begin = (from as usize).min(size);
         let end = if chunk_size == 0 { size } else { size.min(begin + chunk_size) };
-        Some(Body::InstallSnapshot {
+        Some(MessageBody::InstallSnapshot {
             last_index: snapshot.index,
             last_term: snapshot.term,
             configuration: snapshot.configuration,
             offset: begin as u64,
-            data: Chunk(snapshot.data[begin..end].into()),
+            data: SnapshotChunk(snapshot.data[begin..end].into()),
             done: end == size,
             round: leadership.round,
         })
     }
 
     /// Handles the reply to the InstallSnapshot with this `last_index` and `offset`.
-    pub(super) fn learn_of_snapshot<O: Observer>(
+    pub(super) fn handle_install_snapshot_reply<O: GuardObserver>(
         &mut self,
         from: ServerId,
         last_index: Index,
         offset: u64,
         outcome: SnapshotOutcome,
-        step: &mut Step<O>,
+        step: &mut StepContext<O>,
     ) {
         match outcome {
             SnapshotOutcome::Stale => {}
             // What is in the snapshot is committed, so the follower's log agrees with the leader's there.
             SnapshotOutcome::Installed => {
-                self.snapshot_arrived(from, last_index);
-                self.follower_stored(from, last_index, step);
+                self.finish_sending_snapshot(from, last_index);
+                self.advance_match_index(from, last_index, step);
             }
             SnapshotOutcome::More { offset: next } => {
-                let Some(leadership) = self.leading_mut() else { return };
+                let Some(leadership) = self.leadership_mut() else { return };
 
                 // Only a reply to the latest chunk counts, and only if it asks for another chunk.
                 let same_snapshot =
                     leadership.sending.get(&from).is_some_and(|snapshot| snapshot.index == last_index);
                 let mode = &mut leadership.progress[from.slot()].mode;
-                if !same_snapshot || *mode != (Mode::Snapshot { offset }) || next == offset {
+                if !same_snapshot || *mode != (ReplicationMode::Snapshot { offset }) || next == offset {
                     return;
                 }
 
-                *mode = Mode::Snapshot { offset: next };
+                *mode = ReplicationMode::Snapshot { offset: next };
                 self.send_request(from, step);
             }
         }
@@ -164,11 +173,11 @@ impl Node {
 
     /// Returns a follower to probing after it has installed the snapshot. If the leader has compacted further
     /// meanwhile, another snapshot will follow.
-    fn snapshot_arrived(&mut self, from: ServerId, index: Index) {
-        let Some(leadership) = self.leading_mut() else { return };
+    fn finish_sending_snapshot(&mut self, from: ServerId, index: Index) {
+        let Some(leadership) = self.leadership_mut() else { return };
         if leadership.sending.get(&from).is_some_and(|snapshot| snapshot.index == index) {
             leadership.sending.remove(&from);
-            leadership.progress[from.slot()].mode = Mode::default();
+            leadership.progress[from.slot()].mode = ReplicationMode::default();
         }
     }
 }
@@ -176,15 +185,15 @@ impl Node {
 // The receiver of InstallSnapshot.
 impl Node {
     /// Handles InstallSnapshot. The steps are numbered as in Figure 13.
-    pub(super) fn answer_install<O: Observer>(
+    pub(super) fn handle_install_snapshot<O: GuardObserver>(
         &mut self,
         leader: ServerId,
         term: Term,
-        request: Piece,
-        step: &mut Step<O>,
+        request: InstallSnapshotArgs,
+        step: &mut StepContext<O>,
     ) {
         // 1. Refuse a request from an older term (§5.1).
-        if !step.guard(Rule::RefuseStaleAppend, term >= self.term, term, self.term) {
+        if !step.guard(Rule::RefuseStaleAppend, term >= self.current_term, term, self.current_term) {
             self.send_to(leader, request.reply(term, SnapshotOutcome::Stale), step);
             return;
         }
@@ -193,37 +202,49 @@ impl Node {
         if self.is_leader() {
             return;
         }
-        self.follow(leader, step);
-        self.hear_leader(step);
+        self.recognise_leader(leader, step);
+        self.record_leader_contact(step);
 
         // Everything up to commitIndex is here already, in the log or in a snapshot.
-        let Piece { last_index, last_term, configuration, .. } = request;
-        if !step.guard(Rule::SnapshotOnlyIfNewer, last_index > self.commit, last_index, self.commit) {
-            self.incoming = None;
-            let write = self.log_under_way(last_index);
+        let InstallSnapshotArgs { last_index, last_term, configuration, .. } = request;
+        if !step.guard(
+            Rule::SnapshotOnlyIfNewer,
+            last_index > self.commit_index,
+            last_index,
+            self.commit_index,
+        ) {
+            self.incoming_snapshot = None;
+            let write = self.pending_write_up_to(last_index);
             self.send_after(write, leader, request.reply(term, SnapshotOutcome::Installed), step);
             return;
         }
 
-        match self.collect(term, &request) {
+        match self.store_chunk(term, &request) {
             // 2 to 4. Collect chunks until the snapshot is complete.
             Err(offset) => self.send_to(leader, request.reply(term, SnapshotOutcome::More { offset }), step),
             // 5 to 8. Install the snapshot, and reply once it is on disk.
             Ok(data) => {
-                self.install(Snapshot { index: last_index, term: last_term, configuration, data }, step);
-                let write = Some(self.next_token()).max(self.hard_state_under_way());
+                self.install_snapshot(
+                    Snapshot { index: last_index, term: last_term, configuration, data },
+                    step,
+                );
+                let write = Some(self.next_token()).max(self.pending_hard_state_write());
                 self.send_after(write, leader, request.reply(term, SnapshotOutcome::Installed), step);
             }
         }
     }
 
     /// Stores a chunk. Returns the snapshot's data if it is complete, or else the offset of the next chunk.
-    fn collect(&mut self, request_term: Term, request: &Piece) -> Result<Arc<[u8]>, u64> {
+    fn store_chunk(&mut self, request_term: Term, request: &InstallSnapshotArgs) -> Result<Arc<[u8]>, u64> {
         // Chunks of any other snapshot are discarded.
-        let Piece { last_index: index, last_term: term, .. } = *request;
-        let mut incoming = match self.incoming.take() {
-            Some(known) if known.asked == request_term && known.index == index && known.term == term => known,
-            _ => Incoming { asked: request_term, index, term, data: Vec::new() },
+        let InstallSnapshotArgs { last_index: index, last_term: term, .. } = *request;
+        let mut incoming = match self.incoming_snapshot.take() {
+            Some(known)
+                if known.leader_term == request_term && known.index == index && known.term == term =>
+            {
+                known
+            }
+            _ => IncomingSnapshot { leader_term: request_term, index, term, data: Vec::new() },
         };
 
         if incoming.received() == request.offset {
@@ -234,12 +255,12 @@ impl Node {
         }
 
         let next_offset = incoming.received();
-        self.incoming = Some(incoming);
+        self.incoming_snapshot = Some(incoming);
         Err(next_offset)
     }
 
     /// Replaces the state machine, the configuration and the start of the log with a complete snapshot (§7).
-    fn install<O: Observer>(&mut self, snapshot: Snapshot, step: &mut Step<O>) {
+    fn install_snapshot<O: GuardObserver>(&mut self, snapshot: Snapshot, step: &mut StepContext<O>) {
         let Snapshot { index, term, configuration: received, data } = snapshot;
         let own = *self.log.configuration();
         let configuration = step.choose(Rule::SnapshotCarriesConfiguration, received, own);
@@ -248,21 +269,21 @@ impl Node {
         // If the log has the snapshot's last entry, keep the entries after it. Otherwise discard the log. Also
         // discard it if a newer snapshot of this server's own is being written, which needs a rule to be off.
         let has_last_entry = self.log.term_at(index) == Some(term);
-        let is_newest = self.taken.as_ref().is_none_or(|(_, pending)| pending.index <= index);
+        let is_newest = self.pending_snapshot.as_ref().is_none_or(|(_, pending)| pending.index <= index);
         let keep = step.choose(Rule::SnapshotKeepsSuffix, has_last_entry && is_newest, false);
 
         self.writes.last_log = self.next_token();
         if !keep {
-            self.log_is_cut();
-            self.writes.durable_index = self.writes.durable_index.min(self.commit).min(index);
+            self.mark_log_truncated();
+            self.writes.durable_index = self.writes.durable_index.min(self.commit_index).min(index);
         }
         self.log.compact(index, term, configuration, keep);
 
-        self.commit = index;
-        self.applied = index;
-        self.taken = None;
+        self.commit_index = index;
+        self.last_applied = index;
+        self.pending_snapshot = None;
         self.snapshot = Some(Arc::clone(&snapshot));
-        self.use_configuration(step);
+        self.update_configuration(step);
 
         step.effects.push(Effect::Restore(Arc::clone(&snapshot)));
         step.snapshot = Some(SnapshotWrite { snapshot, keep });

@@ -1,9 +1,12 @@
 //! The protocol's basic types: terms, indexes, server IDs and their sets, timers, and IDs of writes and
 //! reads.
 
-use crate::i18n::{self, Arg, say};
+use crate::i18n::{self, TextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::compat::types::*;
 
 /// The most servers a cluster can have. Server numbers run from 1 to this.
 pub const MAX_SERVERS: u8 = 9;
@@ -53,26 +56,26 @@ impl fmt::Display for Index {
     }
 }
 
-impl From<Term> for Arg {
-    fn from(term: Term) -> Arg {
-        Arg::Number(term.0)
+impl From<Term> for TextArgument {
+    fn from(term: Term) -> TextArgument {
+        TextArgument::Number(term.0)
     }
 }
 
-impl From<Index> for Arg {
-    fn from(index: Index) -> Arg {
-        Arg::Number(index.0)
+impl From<Index> for TextArgument {
+    fn from(index: Index) -> TextArgument {
+        TextArgument::Number(index.0)
     }
 }
 
-impl From<ServerId> for Arg {
-    fn from(server: ServerId) -> Arg {
-        Arg::Name(server.to_string())
+impl From<ServerId> for TextArgument {
+    fn from(server: ServerId) -> TextArgument {
+        TextArgument::Name(server.to_string())
     }
 }
 
-impl From<ServerSet> for Arg {
-    fn from(servers: ServerSet) -> Arg {
+impl From<ServerSet> for TextArgument {
+    fn from(servers: ServerSet) -> TextArgument {
         i18n::all(servers.iter())
     }
 }
@@ -318,7 +321,7 @@ impl Timer {
 /// order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Token(pub u64);
+pub struct WriteToken(pub u64);
 
 /// Identifies a read. The caller chooses the number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -328,7 +331,7 @@ pub struct ReadId(pub u64);
 /// The number of a round of heartbeats, by which a leader confirms that it is still the leader (D6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Round(pub u64);
+pub struct HeartbeatRound(pub u64);
 
 /// How a read is answered (D6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

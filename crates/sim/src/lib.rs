@@ -22,9 +22,10 @@
 //! ```
 
 pub mod check;
+mod compat;
 pub mod kv;
 pub mod sim;
 pub mod timeline;
 
-use wavetank_base::{collections, file_type, i18n, json, spelling};
+use wavetank_base::{collections, file_type, i18n, spelling};
 use wavetank_raft as raft;

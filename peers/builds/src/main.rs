@@ -3,10 +3,10 @@
 //!
 //! It measures CPU time where it can, which a busy machine disturbs less than wall-clock time.
 
-mod processor;
-mod storms;
+mod cpu_time;
+mod fault_runs;
 
-use processor::seconds;
+use cpu_time::seconds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
@@ -36,7 +36,7 @@ fn main() -> ExitCode {
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let number = |text: Option<&&str>| text.and_then(|text| text.parse().ok()).unwrap_or(1);
     let measured = match words[..] {
-        ["storms", folder, count] => return storms::make(Path::new(folder), number(Some(&count))),
+        ["storms", folder, count] => return fault_runs::make(Path::new(folder), number(Some(&count))),
         ["digests", folder] => return digests(folder),
         ["checks", folder] => replayed(folder, checked),
         ["replay", folder] => replayed(folder, |recording| drop(Run::replay(recording))),

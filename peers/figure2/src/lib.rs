@@ -1,8 +1,8 @@
 //! An independent model checker for Figure 2 of the Raft paper (Ongaro and Ousterhout, extended version,
 //! 2014). It cross-checks Wavetank's search, with which it shares a specification but no code.
 //!
-//! Start at [`search`], a plain breadth-first search. A [`State`] holds the servers' variables and the
-//! delayed messages, and a [`Gesture`] leads to the next. `protocol.rs` can be read beside the figure. The
+//! Start at [`search`], a plain breadth-first search. A [`ClusterState`] holds the servers' variables and the
+//! delayed messages, and a [`SearchStep`] leads to the next. `protocol.rs` can be read beside the figure. The
 //! properties are the five of Figure 3 ([`Property`]).
 //!
 //! # Steps
@@ -39,17 +39,20 @@
 
 #![forbid(unsafe_code)]
 
-mod gesture;
-mod pack;
 mod property;
 mod protocol;
 mod rules;
 mod search;
+mod search_step;
 mod state;
-mod store;
+mod state_encoding;
+mod visited_states;
 
-pub use gesture::{Gesture, Passage, apply, gestures};
-pub use property::{Properties, Property};
+pub use property::{Property, PropertySet};
 pub use rules::{Rule, Rules};
-pub use search::{Bounds, End, Outcome, Setup, Wanted, search};
-pub use state::{Body, Committed, Entry, Id, Index, Leaders, Log, Message, Role, Server, Set, State, Term};
+pub use search::{SearchBounds, SearchConfig, SearchGoal, SearchResult, StopReason, search};
+pub use search_step::{RpcDelivery, SearchStep, apply, enabled_steps};
+pub use state::{
+    ClusterState, CommittedEntry, Entry, Index, Log, Message, MessageBody, Role, Server, ServerId, ServerSet,
+    Term, TermLeaders,
+};

@@ -1,6 +1,6 @@
 //! Checks the five safety properties of Figure 3.
 
-use crate::state::{Id, Server, State};
+use crate::state::{ClusterState, Server, ServerId};
 
 /// A property of Figure 3.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -40,15 +40,15 @@ impl Property {
 
 /// A set of properties.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Properties(u8);
+pub struct PropertySet(u8);
 
-impl Properties {
-    pub fn of(properties: &[Property]) -> Properties {
-        properties.iter().fold(Properties::default(), |set, property| set.with(*property))
+impl PropertySet {
+    pub fn of(properties: &[Property]) -> PropertySet {
+        properties.iter().fold(PropertySet::default(), |set, property| set.with(*property))
     }
 
-    pub fn with(self, property: Property) -> Properties {
-        Properties(self.0 | 1 << property as u8)
+    pub fn with(self, property: Property) -> PropertySet {
+        PropertySet(self.0 | 1 << property as u8)
     }
 
     pub fn has(self, property: Property) -> bool {
@@ -65,28 +65,28 @@ impl Properties {
     }
 
     /// Returns the intersection.
-    pub fn and(self, other: Properties) -> Properties {
-        Properties(self.0 & other.0)
+    pub fn and(self, other: PropertySet) -> PropertySet {
+        PropertySet(self.0 & other.0)
     }
 
     /// Returns the difference.
-    pub fn without(self, other: Properties) -> Properties {
-        Properties(self.0 & !other.0)
+    pub fn without(self, other: PropertySet) -> PropertySet {
+        PropertySet(self.0 & !other.0)
     }
 }
 
 /// Returns the properties that a state and its recorded history violate. Two others are checked during a
 /// step: Leader Append-Only by [`overwritten`], and State Machine Safety when commitIndex advances.
-pub fn violated(state: &State, servers: u8) -> Properties {
+pub fn violated(state: &ClusterState, servers: u8) -> PropertySet {
     let logs = &state.servers[..usize::from(servers)];
-    let mut violated = Properties::default();
+    let mut violated = PropertySet::default();
     if state.leaders.iter().any(|leaders| leaders.ids().len() > 1) {
         violated = violated.with(Property::ElectionSafety);
     }
     if (1..logs.len()).any(|i| logs[..i].iter().any(|other| !match_each_other(&logs[i], other))) {
         violated = violated.with(Property::LogMatching);
     }
-    if logs.iter().filter(|server| server.leads()).any(|leader| lacks_something(state, leader)) {
+    if logs.iter().filter(|server| server.leads()).any(|leader| lacks_committed_entry(state, leader)) {
         violated = violated.with(Property::LeaderCompleteness);
     }
     violated
@@ -100,13 +100,13 @@ fn match_each_other(one: &Server, other: &Server) -> bool {
 }
 
 /// Whether a leader lacks an entry that was committed in an earlier term.
-fn lacks_something(state: &State, leader: &Server) -> bool {
+fn lacks_committed_entry(state: &ClusterState, leader: &Server) -> bool {
     let earlier = state.committed.iter().filter(|fact| fact.term < leader.term);
     earlier.into_iter().any(|fact| leader.log.get(fact.index) != Some(fact.entry))
 }
 
 /// Whether a server that stayed leader during a step has lost or replaced an entry.
-pub fn overwritten(before: &State, after: &State, id: Id) -> bool {
+pub fn overwritten(before: &ClusterState, after: &ClusterState, id: ServerId) -> bool {
     let (before, after) = (before.server(id), after.server(id));
     before.leads() && after.leads() && !after.log.begins_with(&before.log)
 }

@@ -1,10 +1,11 @@
 //! Figure 2: what a server does when it times out, restarts, takes a command, sends and receives. Each
 //! function is named after the place in the figure that it follows.
 
-use crate::property::{Properties, Property, overwritten, violated};
+use crate::property::{Property, PropertySet, overwritten, violated};
 use crate::rules::{Rule, Rules};
 use crate::state::{
-    Body, Committed, Entry, Id, Index, Log, Message, Role, SERVERS, Server, Set, State, Term,
+    ClusterState, CommittedEntry, Entry, Index, Log, Message, MessageBody, Role, SERVERS, Server, ServerId,
+    ServerSet, Term,
 };
 
 /// A state being changed by one step, under a set of rules.
@@ -12,24 +13,24 @@ pub struct Cluster {
     pub rules: Rules,
     /// How many servers there are.
     pub servers: u8,
-    pub state: State,
+    pub state: ClusterState,
     /// The properties violated so far in this step.
-    pub violated: Properties,
+    pub violated: PropertySet,
 }
 
 /// The index and the term of a log's last entry.
-type Last = (Index, Term);
+type LogPosition = (Index, Term);
 
 impl Cluster {
-    pub fn new(rules: Rules, servers: u8, state: State) -> Cluster {
-        Cluster { rules, servers, state, violated: Properties::default() }
+    pub fn new(rules: Rules, servers: u8, state: ClusterState) -> Cluster {
+        Cluster { rules, servers, state, violated: PropertySet::default() }
     }
 
     fn on(&self, rule: Rule) -> bool {
         self.rules.on(rule)
     }
 
-    fn server(&mut self, id: Id) -> &mut Server {
+    fn server(&mut self, id: ServerId) -> &mut Server {
         self.state.server_mut(id)
     }
 
@@ -38,19 +39,20 @@ impl Cluster {
     }
 
     /// Candidates (§5.2): "On conversion to candidate, start election". Each vote request is a separate step.
-    pub fn time_out(&mut self, id: Id) {
+    pub fn time_out(&mut self, id: ServerId) {
         let server = self.server(id);
         server.term += 1;
         server.voted_for = Some(id);
-        server.role = Role::Candidate { votes: Set::only(id), copies: 0, refused: Set::default() };
+        server.role =
+            Role::Candidate { votes: ServerSet::only(id), copies: 0, refused: ServerSet::default() };
         // A cluster of one needs no answer.
         self.lead_if_elected(id);
-        self.judge();
+        self.check_properties();
     }
 
     /// Crashes and restarts a server. It loses its volatile state, and any persistent state whose rule is off
     /// (dissertation §3.8).
-    pub fn restart(&mut self, id: Id) {
+    pub fn restart(&mut self, id: ServerId) {
         let (term, vote, log) = (
             self.on(Rule::TermSurvivesCrash),
             self.on(Rule::VoteSurvivesCrash),
@@ -70,40 +72,46 @@ impl Cluster {
             server.log = Log::default();
         }
         self.state.restarts += 1;
-        self.judge();
+        self.check_properties();
     }
 
     /// Leaders: "If command received from client: append entry to local log".
-    pub fn request(&mut self, id: Id) {
+    pub fn request(&mut self, id: ServerId) {
         let term = self.server(id).term;
         let place = self.state.leaders[usize::from(term)].place_of(id);
         let log = &mut self.server(id).log;
         log.push(Entry { term, index: log.last() + 1, leader: place.unwrap_or_default() });
         self.commit_what_is_stored(id);
-        self.judge();
+        self.check_properties();
     }
 
     /// RequestVote RPC, arguments.
-    pub fn request_vote(&mut self, candidate: Id, voter: Id) -> Message {
+    pub fn request_vote(&mut self, candidate: ServerId, voter: ServerId) -> Message {
         let server = self.server(candidate);
         let (last_index, last_term) = last(&server.log);
         Message {
             from: candidate,
             to: voter,
             term: server.term,
-            body: Body::RequestVote { last_index, last_term },
+            body: MessageBody::RequestVote { last_index, last_term },
         }
     }
 
     /// AppendEntries RPC, arguments: everything from nextIndex, or nothing (a heartbeat).
-    pub fn append_entries(&mut self, leader: Id, follower: Id, heartbeat: bool) -> Option<Message> {
+    pub fn append_entries(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+        heartbeat: bool,
+    ) -> Option<Message> {
         let server = self.server(leader);
         let Role::Leader { next, .. } = server.role else { return None };
         // nextIndex exceeds the log only if the leader's entries were overwritten.
         let prev_index = (next[usize::from(follower)] - 1).min(server.log.last());
         let entries = if heartbeat { Log::default() } else { server.log.after(prev_index) };
         let prev_term = server.log.term_at(prev_index);
-        let body = Body::AppendEntries { prev_index, prev_term, entries, leader_commit: server.commit };
+        let body =
+            MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit: server.commit };
         Some(Message { from: leader, to: follower, term: server.term, body })
     }
 
@@ -113,20 +121,20 @@ impl Cluster {
         let id = message.to;
         self.adopt(id, message.term);
         let answer = match message.body {
-            Body::RequestVote { last_index, last_term } => {
+            MessageBody::RequestVote { last_index, last_term } => {
                 Some(self.vote(id, message.from, message.term, (last_index, last_term)))
             }
-            Body::Vote { asked, granted } => {
+            MessageBody::Vote { asked, granted } => {
                 self.count(id, message.from, asked, granted);
                 None
             }
             // Figure 2 has no rule for AppendEntries from a second leader of the same term.
-            Body::AppendEntries { .. } if self.is_not_for_a_leader(id, message.term) => None,
-            Body::AppendEntries { prev_index, prev_term, entries, leader_commit } => {
+            MessageBody::AppendEntries { .. } if self.is_not_for_a_leader(id, message.term) => None,
+            MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit } => {
                 let up_to = self.append(id, message.term, (prev_index, prev_term), &entries, leader_commit);
-                Some(Body::Appended { asked: message.term, up_to })
+                Some(MessageBody::Appended { asked: message.term, up_to })
             }
-            Body::Appended { asked, up_to } => {
+            MessageBody::Appended { asked, up_to } => {
                 self.acknowledge(id, message, asked, up_to);
                 None
             }
@@ -134,13 +142,13 @@ impl Cluster {
         if overwritten(&before, &self.state, id) {
             self.violated = self.violated.with(Property::LeaderAppendOnly);
         }
-        self.judge();
+        self.check_properties();
         Some(Message { from: id, to: message.from, term: self.server(id).term, body: answer? })
     }
 
     /// All servers: "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
     /// follower" (§5.1). A leader that keeps its role leads in the term that it takes.
-    fn adopt(&mut self, id: Id, term: Term) {
+    fn adopt(&mut self, id: ServerId, term: Term) {
         let steps_down = self.on(Rule::StepDownOnHigherTerm);
         let server = self.server(id);
         if term <= server.term {
@@ -157,7 +165,13 @@ impl Cluster {
     }
 
     /// RequestVote RPC, receiver implementation.
-    fn vote(&mut self, id: Id, candidate: Id, term: Term, candidates_last: Last) -> Body {
+    fn vote(
+        &mut self,
+        id: ServerId,
+        candidate: ServerId,
+        term: Term,
+        candidates_last: LogPosition,
+    ) -> MessageBody {
         let server = *self.server(id);
         let stale = term < server.term && self.on(Rule::RefuseStaleVoteRequest);
         let free = server.voted_for.is_none_or(|other| other == candidate) || !self.on(Rule::OneVotePerTerm);
@@ -165,11 +179,11 @@ impl Cluster {
         if granted {
             self.server(id).voted_for = Some(candidate);
         }
-        Body::Vote { asked: term, granted }
+        MessageBody::Vote { asked: term, granted }
     }
 
     /// §5.4.1: the later last term is more up to date; with equal terms the longer log.
-    fn up_to_date(&self, candidate: Last, voter: Last) -> bool {
+    fn up_to_date(&self, candidate: LogPosition, voter: LogPosition) -> bool {
         if !self.on(Rule::LogUpToDate) {
             true
         } else if !self.on(Rule::LengthBreaksTies) {
@@ -182,7 +196,7 @@ impl Cluster {
     }
 
     /// A vote or a refusal reaches the candidate.
-    fn count(&mut self, id: Id, voter: Id, asked: Term, granted: bool) {
+    fn count(&mut self, id: ServerId, voter: ServerId, asked: Term, granted: bool) {
         let (once, of_all) = (self.on(Rule::CountVotesOnce), self.on(Rule::QuorumOfAll));
         if self.stale(id, asked) {
             return;
@@ -206,12 +220,12 @@ impl Cluster {
     }
 
     /// Whether a reply is dropped because its request was from an earlier term.
-    fn stale(&mut self, id: Id, asked: Term) -> bool {
+    fn stale(&mut self, id: ServerId, asked: Term) -> bool {
         asked < self.server(id).term && self.on(Rule::DropStaleReplies)
     }
 
     /// Candidates: "If votes received from majority of servers: become leader".
-    fn lead_if_elected(&mut self, id: Id) {
+    fn lead_if_elected(&mut self, id: ServerId) {
         let Server { term, log, role: Role::Candidate { votes, copies, refused }, .. } = *self.server(id)
         else {
             return;
@@ -231,7 +245,7 @@ impl Cluster {
 
     /// Whether the receiver is a leader that ignores this AppendEntries, because it counts as being of its
     /// own term.
-    fn is_not_for_a_leader(&mut self, id: Id, term: Term) -> bool {
+    fn is_not_for_a_leader(&mut self, id: ServerId, term: Term) -> bool {
         let counts_as_current = !self.on(Rule::RefuseStaleAppend);
         let server = self.server(id);
         server.leads() && (term == server.term || counts_as_current)
@@ -240,9 +254,9 @@ impl Cluster {
     /// AppendEntries RPC, receiver implementation. Returns the request's last index, or `None` for a refusal.
     fn append(
         &mut self,
-        id: Id,
+        id: ServerId,
         term: Term,
-        prev: Last,
+        prev: LogPosition,
         entries: &Log,
         leader_commit: Index,
     ) -> Option<Index> {
@@ -268,7 +282,7 @@ impl Cluster {
     }
 
     /// Candidates: "If AppendEntries RPC received from new leader: convert to follower". The vote remains.
-    fn hear_leader(&mut self, id: Id) {
+    fn hear_leader(&mut self, id: ServerId) {
         let (steps_back, keeps_vote) = (self.on(Rule::CandidateStepsBack), self.on(Rule::VoteKeptWithinTerm));
         let server = self.server(id);
         if steps_back && matches!(server.role, Role::Candidate { .. }) {
@@ -280,7 +294,7 @@ impl Cluster {
     }
 
     /// "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm".
-    fn consistent(&mut self, id: Id, prev: Last) -> bool {
+    fn consistent(&mut self, id: ServerId, prev: LogPosition) -> bool {
         let log = self.server(id).log;
         if prev.0 > log.last() {
             !self.on(Rule::PrevLogIndex)
@@ -291,7 +305,7 @@ impl Cluster {
 
     /// "If an existing entry conflicts with a new one (same index but different terms), delete the existing
     /// entry and all that follow it. Append any new entries not already in the log."
-    fn store(&mut self, id: Id, prev_index: Index, entries: &Log) {
+    fn store(&mut self, id: ServerId, prev_index: Index, entries: &Log) {
         let rules = self.rules;
         let log = &mut self.server(id).log;
         // prevLogIndex exceeds the log only if its check is off. The entries are then appended at the end.
@@ -319,7 +333,7 @@ impl Cluster {
 
     /// Leaders: "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of
     /// log inconsistency: decrement nextIndex". Neither goes back by an answer that comes late.
-    fn acknowledge(&mut self, id: Id, answer: &Message, asked: Term, up_to: Option<Index>) {
+    fn acknowledge(&mut self, id: ServerId, answer: &Message, asked: Term, up_to: Option<Index>) {
         if self.stale(id, asked) {
             return;
         }
@@ -343,7 +357,7 @@ impl Cluster {
 
     /// Leaders: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
     /// log[N].term == currentTerm: set commitIndex = N" (§5.3, §5.4).
-    fn commit_what_is_stored(&mut self, id: Id) {
+    fn commit_what_is_stored(&mut self, id: ServerId) {
         let Server { term, log, commit, role: Role::Leader { matched, .. }, .. } = *self.server(id) else {
             return;
         };
@@ -358,7 +372,7 @@ impl Cluster {
     }
 
     /// Advances commitIndex, and records each newly committed entry in the history with the server's term.
-    fn commit(&mut self, id: Id, to: Index) {
+    fn commit(&mut self, id: ServerId, to: Index) {
         let Server { term, log, commit, .. } = *self.server(id);
         for index in commit + 1..=to {
             let Some(entry) = log.get(index) else { continue };
@@ -367,7 +381,7 @@ impl Cluster {
                 Some(fact) if fact.entry == entry => fact.term = fact.term.min(term),
                 // A different entry was committed here before. The history keeps the first.
                 Some(_) => self.violated = self.violated.with(Property::StateMachineSafety),
-                None => facts.push(Committed { index, entry, term }),
+                None => facts.push(CommittedEntry { index, entry, term }),
             }
         }
         self.state.committed.sort_unstable();
@@ -375,12 +389,12 @@ impl Cluster {
         server.commit = server.commit.max(to);
     }
 
-    fn judge(&mut self) {
+    fn check_properties(&mut self) {
         let now = violated(&self.state, self.servers);
-        self.violated = now.iter().fold(self.violated, Properties::with);
+        self.violated = now.iter().fold(self.violated, PropertySet::with);
     }
 }
 
-fn last(log: &Log) -> Last {
+fn last(log: &Log) -> LogPosition {
     (log.last(), log.term_at(log.last()))
 }

@@ -1,15 +1,15 @@
 //! Breadth-first search over the states, so each violation is found by a shortest run.
 
-use crate::gesture::{Gesture, apply, gestures};
-use crate::pack::Packer;
-use crate::property::{Properties, Property};
+use crate::property::{Property, PropertySet};
 use crate::rules::Rules;
-use crate::state::{ENTRIES, SERVERS, State, TERMS};
-use crate::store::{Place, Put, Store};
+use crate::search_step::{SearchStep, apply, enabled_steps};
+use crate::state::{ClusterState, ENTRIES, SERVERS, TERMS};
+use crate::state_encoding::StateEncoder;
+use crate::visited_states::{InsertOutcome, StateOffset, VisitedStates};
 
 /// Limits that keep the state space finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bounds {
+pub struct SearchBounds {
     /// No server times out into a term above this one; 1 to 7.
     pub terms: u8,
     /// The highest index at which a leader accepts a command; up to 6.
@@ -20,29 +20,29 @@ pub struct Bounds {
     pub held: u8,
 }
 
-impl Default for Bounds {
-    fn default() -> Bounds {
-        Bounds { terms: 4, entries: 3, restarts: 2, held: 1 }
+impl Default for SearchBounds {
+    fn default() -> SearchBounds {
+        SearchBounds { terms: 4, entries: 3, restarts: 2, held: 1 }
     }
 }
 
 /// The violations after which a search stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wanted {
+pub enum SearchGoal {
     /// As soon as one of these properties is violated.
-    AnyOf(Properties),
+    AnyOf(PropertySet),
     /// Once each of these properties has been violated.
-    AllOf(Properties),
+    AllOf(PropertySet),
 }
 
 /// The parameters of a search.
 #[derive(Clone, Copy, Debug)]
-pub struct Setup {
+pub struct SearchConfig {
     /// How many servers there are; 1 to 5.
     pub servers: u8,
     pub rules: Rules,
-    pub bounds: Bounds,
-    pub wanted: Wanted,
+    pub bounds: SearchBounds,
+    pub wanted: SearchGoal,
     /// The maximum number of steps in a run.
     pub depth_max: u32,
     /// The maximum number of stored states.
@@ -54,13 +54,13 @@ pub struct Setup {
     pub reduced: bool,
 }
 
-impl Default for Setup {
-    fn default() -> Setup {
-        Setup {
+impl Default for SearchConfig {
+    fn default() -> SearchConfig {
+        SearchConfig {
             servers: 3,
             rules: Rules::default(),
-            bounds: Bounds::default(),
-            wanted: Wanted::AnyOf(Properties::of(&Property::ALL)),
+            bounds: SearchBounds::default(),
+            wanted: SearchGoal::AnyOf(PropertySet::of(&Property::ALL)),
             depth_max: u32::MAX,
             states_max: u64::MAX,
             bytes_max: 2 << 30,
@@ -71,7 +71,7 @@ impl Default for Setup {
 
 /// Why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum StopReason {
     /// The goal was reached.
     Found,
     /// There are no more states.
@@ -86,31 +86,31 @@ pub enum End {
 
 /// What a search found.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct SearchResult {
     /// A shortest run for each violated property. Its last step causes the violation.
-    pub violations: Vec<(Property, Vec<Gesture>)>,
-    pub end: End,
+    pub violations: Vec<(Property, Vec<SearchStep>)>,
+    pub end: StopReason,
     /// How many states were kept.
     pub states: u64,
     /// All runs of up to this many steps were explored.
     pub depth: u32,
 }
 
-impl Outcome {
+impl SearchResult {
     /// Returns the length of the shortest run that violates a property.
     pub fn fewest(&self, property: Property) -> Option<usize> {
-        self.run(property).map(<[Gesture]>::len)
+        self.run(property).map(<[SearchStep]>::len)
     }
 
     /// A shortest run that violates a property.
-    pub fn run(&self, property: Property) -> Option<&[Gesture]> {
+    pub fn run(&self, property: Property) -> Option<&[SearchStep]> {
         self.violations.iter().find(|(violated, _)| *violated == property).map(|(_, run)| &run[..])
     }
 }
 
 /// Runs a search. Fails if a bound exceeds this program's limits.
-pub fn search(setup: &Setup) -> Result<Outcome, String> {
-    let Bounds { terms, entries, restarts, held } = setup.bounds;
+pub fn search(setup: &SearchConfig) -> Result<SearchResult, String> {
+    let SearchBounds { terms, entries, restarts, held } = setup.bounds;
     let within = |what: &str, value: u8, least: u8, most: usize| {
         let fits = value >= least && usize::from(value) <= most;
         if fits { Ok(()) } else { Err(format!("{value} {what}: it has to be {least} to {most}.")) }
@@ -124,67 +124,69 @@ pub fn search(setup: &Setup) -> Result<Outcome, String> {
 }
 
 struct Search<'a> {
-    setup: &'a Setup,
-    packer: Packer,
-    store: Store,
+    setup: &'a SearchConfig,
+    packer: StateEncoder,
+    store: VisitedStates,
     /// Each violated property, with the state just before the violation.
-    violations: Vec<(Property, Place)>,
+    violations: Vec<(Property, StateOffset)>,
     /// The wanted properties that have not been violated yet.
-    missing: Properties,
+    missing: PropertySet,
 }
 
 impl<'a> Search<'a> {
-    fn new(setup: &'a Setup) -> Search<'a> {
-        let (Wanted::AnyOf(missing) | Wanted::AllOf(missing)) = setup.wanted;
+    fn new(setup: &'a SearchConfig) -> Search<'a> {
+        let (SearchGoal::AnyOf(missing) | SearchGoal::AllOf(missing)) = setup.wanted;
         Search {
             setup,
-            packer: Packer::new(setup),
-            store: Store::new(setup.bytes_max),
+            packer: StateEncoder::new(setup),
+            store: VisitedStates::new(setup.bytes_max),
             violations: Vec::new(),
             missing,
         }
     }
 
-    fn run(mut self) -> Outcome {
-        let mut end = self.keep(&State::new(), 0);
+    fn run(mut self) -> SearchResult {
+        let mut end = self.keep(&ClusterState::new(), 0);
         let (mut depth, mut from) = (0, 0);
         while end.is_none() {
             let to = self.store.end();
             if self.missing.is_empty() {
-                end = Some(End::Found);
+                end = Some(StopReason::Found);
             } else if from == to {
-                end = Some(End::Exhausted);
+                end = Some(StopReason::Exhausted);
             } else if depth == self.setup.depth_max {
-                end = Some(End::Depth);
+                end = Some(StopReason::Depth);
             } else {
                 end = self.layer(from, to);
                 depth += u32::from(end.is_none());
                 from = to;
             }
         }
-        let violations =
-            self.violations.iter().map(|(property, place)| (*property, self.way(*property, *place)));
-        Outcome {
+        let violations = self
+            .violations
+            .iter()
+            .map(|(property, place)| (*property, self.reconstruct_run(*property, *place)));
+        SearchResult {
             violations: violations.collect(),
-            end: end.unwrap_or(End::Exhausted),
+            end: end.unwrap_or(StopReason::Exhausted),
             states: self.store.len,
             depth,
         }
     }
 
     /// Expands all states of one depth, which lie at the offsets `from..to`.
-    fn layer(&mut self, from: Place, to: Place) -> Option<End> {
+    fn layer(&mut self, from: StateOffset, to: StateOffset) -> Option<StopReason> {
         let mut place = from;
         while place < to {
             let state = self.packer.unpack(self.store.bytes(place));
-            for gesture in gestures(self.setup, &state) {
+            for gesture in enabled_steps(self.setup, &state) {
                 let (next, violated) = apply(self.setup, &state, &gesture);
                 let news = violated.and(self.missing);
                 if !news.is_empty() {
                     self.violations.extend(news.iter().map(|property| (property, place)));
                     self.missing = self.missing.without(news);
-                    if self.missing.is_empty() || matches!(self.setup.wanted, Wanted::AnyOf(_)) {
-                        return Some(End::Found);
+                    if self.missing.is_empty() || matches!(self.setup.wanted, SearchGoal::AnyOf(_)) {
+                        return Some(StopReason::Found);
                     }
                 }
                 let end = self.keep(&next, place);
@@ -198,25 +200,25 @@ impl<'a> Search<'a> {
     }
 
     /// Stores a state unless it is known. Returns a reason to stop if a limit is reached.
-    fn keep(&mut self, state: &State, parent: Place) -> Option<End> {
+    fn keep(&mut self, state: &ClusterState, parent: StateOffset) -> Option<StopReason> {
         match self.store.put(self.packer.pack(state), parent) {
-            Put::Known => None,
-            Put::New => (self.store.len > self.setup.states_max).then_some(End::States),
-            Put::Full => Some(End::Memory),
+            InsertOutcome::Known => None,
+            InsertOutcome::New => (self.store.len > self.setup.states_max).then_some(StopReason::States),
+            InsertOutcome::Full => Some(StopReason::Memory),
         }
     }
 
     /// Reconstructs the run to a violation. Stored states have permuted server ids, so this replays from the
     /// start, choosing the steps whose encodings match.
-    fn way(&self, property: Property, last: Place) -> Vec<Gesture> {
+    fn reconstruct_run(&self, property: Property, last: StateOffset) -> Vec<SearchStep> {
         let mut places = vec![last];
         while let Some(&place) = places.last().filter(|place| **place != 0) {
             places.push(self.store.parent(place));
         }
-        let mut packer = Packer::new(self.setup);
-        let (mut state, mut way) = (State::new(), Vec::new());
+        let mut packer = StateEncoder::new(self.setup);
+        let (mut state, mut way) = (ClusterState::new(), Vec::new());
         for place in places.iter().rev().skip(1) {
-            let mut offered = gestures(self.setup, &state).into_iter();
+            let mut offered = enabled_steps(self.setup, &state).into_iter();
             let step = offered.find_map(|gesture| {
                 let next = apply(self.setup, &state, &gesture).0;
                 (packer.pack(&next) == self.store.bytes(*place)).then_some((gesture, next))
@@ -225,8 +227,8 @@ impl<'a> Search<'a> {
             way.push(gesture);
             state = next;
         }
-        let violates = |gesture: &Gesture| apply(self.setup, &state, gesture).1.has(property);
-        way.extend(gestures(self.setup, &state).into_iter().find(violates));
+        let violates = |gesture: &SearchStep| apply(self.setup, &state, gesture).1.has(property);
+        way.extend(enabled_steps(self.setup, &state).into_iter().find(violates));
         way
     }
 }

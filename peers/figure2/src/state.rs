@@ -7,7 +7,7 @@ pub const TERMS: usize = 7;
 pub const ENTRIES: usize = 6;
 
 /// A server's id, counted from 0. Server 0 is printed as S1.
-pub type Id = u8;
+pub type ServerId = u8;
 /// A term. 0 is before the first election.
 pub type Term = u8;
 /// A place in a log, counted from 1. 0 is before the first entry.
@@ -15,23 +15,23 @@ pub type Index = u8;
 
 /// A set of servers, one bit for each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Set(pub u8);
+pub struct ServerSet(pub u8);
 
-impl Set {
-    pub fn only(id: Id) -> Set {
-        Set(1 << id)
+impl ServerSet {
+    pub fn only(id: ServerId) -> ServerSet {
+        ServerSet(1 << id)
     }
 
-    pub fn has(self, id: Id) -> bool {
+    pub fn has(self, id: ServerId) -> bool {
         self.0 & (1 << id) != 0
     }
 
-    pub fn with(self, id: Id) -> Set {
-        Set(self.0 | 1 << id)
+    pub fn with(self, id: ServerId) -> ServerSet {
+        ServerSet(self.0 | 1 << id)
     }
 
-    pub fn without(self, other: Set) -> Set {
-        Set(self.0 & !other.0)
+    pub fn without(self, other: ServerSet) -> ServerSet {
+        ServerSet(self.0 & !other.0)
     }
 
     pub fn count(self) -> u8 {
@@ -114,11 +114,11 @@ pub enum Role {
     Follower,
     Candidate {
         /// The servers that have granted their vote, including the candidate.
-        votes: Set,
+        votes: ServerSet,
         /// Votes that arrived again and were counted again (only without `countVotesOnce`).
         copies: u8,
         /// Who refused (only without `quorumOfAll`: nothing else depends on it).
-        refused: Set,
+        refused: ServerSet,
     },
     Leader {
         /// For each server the index of the next entry to send to it.
@@ -132,7 +132,7 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Server {
     pub term: Term,
-    pub voted_for: Option<Id>,
+    pub voted_for: Option<ServerId>,
     pub log: Log,
     pub commit: Index,
     pub role: Role,
@@ -155,16 +155,16 @@ impl Server {
 /// A message between two servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Message {
-    pub from: Id,
-    pub to: Id,
+    pub from: ServerId,
+    pub to: ServerId,
     /// The sender's term.
     pub term: Term,
-    pub body: Body,
+    pub body: MessageBody,
 }
 
 /// What a message says besides the term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Body {
+pub enum MessageBody {
     RequestVote {
         last_index: Index,
         last_term: Term,
@@ -191,7 +191,7 @@ pub enum Body {
 
 /// The first entry that any server committed at an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Committed {
+pub struct CommittedEntry {
     pub index: Index,
     pub entry: Entry,
     /// The lowest term in which a server committed the entry.
@@ -200,22 +200,22 @@ pub struct Committed {
 
 /// The leaders of one term, in order of election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Leaders {
+pub struct TermLeaders {
     len: u8,
-    ids: [Id; SERVERS],
+    ids: [ServerId; SERVERS],
 }
 
-impl Leaders {
-    pub fn ids(&self) -> &[Id] {
+impl TermLeaders {
+    pub fn ids(&self) -> &[ServerId] {
         &self.ids[..usize::from(self.len)]
     }
 
-    pub fn place_of(&self, id: Id) -> Option<u8> {
+    pub fn place_of(&self, id: ServerId) -> Option<u8> {
         self.ids().iter().position(|leader| *leader == id).map(|place| place as u8)
     }
 
     /// Notes that `id` leads.
-    pub fn note(&mut self, id: Id) {
+    pub fn note(&mut self, id: ServerId) {
         if self.place_of(id).is_none() {
             self.ids[usize::from(self.len)] = id;
             self.len += 1;
@@ -225,7 +225,7 @@ impl Leaders {
 
 /// A state of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct State {
+pub struct ClusterState {
     /// The servers. Slots beyond the cluster's size are unused.
     pub servers: [Server; SERVERS],
     /// The delayed messages, sorted.
@@ -233,34 +233,34 @@ pub struct State {
     /// How many restarts there were.
     pub restarts: u8,
     /// The history of leaders, indexed by term.
-    pub leaders: [Leaders; TERMS + 1],
+    pub leaders: [TermLeaders; TERMS + 1],
     /// The history of committed entries, sorted.
-    pub committed: Vec<Committed>,
+    pub committed: Vec<CommittedEntry>,
 }
 
-impl State {
+impl ClusterState {
     /// All servers are followers in term 0 with empty logs.
-    pub fn new() -> State {
-        State {
+    pub fn new() -> ClusterState {
+        ClusterState {
             servers: [Server::NEW; SERVERS],
             held: Vec::new(),
             restarts: 0,
-            leaders: [Leaders::default(); TERMS + 1],
+            leaders: [TermLeaders::default(); TERMS + 1],
             committed: Vec::new(),
         }
     }
 
-    pub fn server(&self, id: Id) -> &Server {
+    pub fn server(&self, id: ServerId) -> &Server {
         &self.servers[usize::from(id)]
     }
 
-    pub fn server_mut(&mut self, id: Id) -> &mut Server {
+    pub fn server_mut(&mut self, id: ServerId) -> &mut Server {
         &mut self.servers[usize::from(id)]
     }
 }
 
-impl Default for State {
-    fn default() -> State {
-        State::new()
+impl Default for ClusterState {
+    fn default() -> ClusterState {
+        ClusterState::new()
     }
 }

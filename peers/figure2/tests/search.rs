@@ -1,8 +1,8 @@
 //! Tests the violations that the search finds, and that its reductions change no result.
 
 use figure2::{
-    Bounds, End, Gesture, Passage, Properties, Property, Role, Rule, Rules, Setup, State, Wanted, apply,
-    gestures, search,
+    ClusterState, Property, PropertySet, Role, RpcDelivery, Rule, Rules, SearchBounds, SearchConfig,
+    SearchGoal, SearchStep, StopReason, apply, enabled_steps, search,
 };
 
 use Property::{ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety};
@@ -12,20 +12,20 @@ fn is_long() -> bool {
 }
 
 /// Configures a search for all properties, with three servers, the default bounds and these rules off.
-fn without(rules: &[Rule], depth_max: u32) -> Setup {
-    Setup {
+fn without(rules: &[Rule], depth_max: u32) -> SearchConfig {
+    SearchConfig {
         rules: Rules::without(rules),
-        wanted: Wanted::AllOf(Properties::of(&Property::ALL)),
+        wanted: SearchGoal::AllOf(PropertySet::of(&Property::ALL)),
         depth_max,
-        ..Setup::default()
+        ..SearchConfig::default()
     }
 }
 
 /// Bounds small enough for a quick exhaustive search.
-const SMALL: Bounds = Bounds { terms: 2, entries: 2, restarts: 1, held: 1 };
+const SMALL: SearchBounds = SearchBounds { terms: 2, entries: 2, restarts: 1, held: 1 };
 
 /// Returns the fewest steps to each violation, in the order of Figure 3.
-fn depths(setup: &Setup) -> Vec<(Property, usize)> {
+fn depths(setup: &SearchConfig) -> Vec<(Property, usize)> {
     let outcome = search(setup).expect("the setup is within the bounds");
     let mut depths: Vec<_> =
         outcome.violations.iter().map(|(property, run)| (*property, run.len())).collect();
@@ -68,8 +68,8 @@ fn a_rule_that_is_off_violates_these_properties_in_so_many_gestures() {
 #[test]
 fn a_vote_that_a_crash_or_a_heartbeat_erases_lets_two_commands_commit_in_nine() {
     for rule in [Rule::VoteSurvivesCrash, Rule::VoteKeptWithinTerm] {
-        let setup = Setup {
-            wanted: Wanted::AnyOf(Properties::of(&[StateMachineSafety])),
+        let setup = SearchConfig {
+            wanted: SearchGoal::AnyOf(PropertySet::of(&[StateMachineSafety])),
             ..without(&[rule], u32::MAX)
         };
         assert_eq!(depths(&setup), [(StateMachineSafety, 9)], "without {}", rule.name());
@@ -79,8 +79,9 @@ fn a_vote_that_a_crash_or_a_heartbeat_erases_lets_two_commands_commit_in_nine() 
 #[test]
 fn with_all_rules_on_no_property_is_violated() {
     let outcome =
-        search(&Setup { bounds: Bounds { restarts: 0, ..SMALL }, ..without(&[], u32::MAX) }).unwrap();
-    assert_eq!(outcome.end, End::Exhausted);
+        search(&SearchConfig { bounds: SearchBounds { restarts: 0, ..SMALL }, ..without(&[], u32::MAX) })
+            .unwrap();
+    assert_eq!(outcome.end, StopReason::Exhausted);
     assert!(outcome.violations.is_empty());
     assert!(outcome.states > 10_000, "{} states", outcome.states);
 }
@@ -95,14 +96,14 @@ fn what_is_taken_for_one_state_changes_no_answer() {
     ];
     for rules in rules.into_iter().chain(pairs) {
         let setup = without(&rules, if is_long() { 7 } else { 6 });
-        let plain = Setup { reduced: false, ..setup };
+        let plain = SearchConfig { reduced: false, ..setup };
         assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
     }
     // Search exhaustively, so that an unsound reduction would show.
-    let bounds = Bounds { restarts: 0, entries: 1, ..SMALL };
+    let bounds = SearchBounds { restarts: 0, entries: 1, ..SMALL };
     for rules in [&[][..], &[Rule::VoteKeptWithinTerm], &[Rule::LogUpToDate, Rule::CommitOnlyCurrentTerm]] {
-        let setup = Setup { bounds, ..without(rules, u32::MAX) };
-        let plain = Setup { reduced: false, ..setup };
+        let setup = SearchConfig { bounds, ..without(rules, u32::MAX) };
+        let plain = SearchConfig { reduced: false, ..setup };
         assert_eq!(depths(&setup), depths(&plain), "without {rules:?}");
         let states = |setup| search(&setup).map(|outcome| (outcome.end, outcome.states)).unwrap();
         assert!(states(plain).1 > 4 * states(setup).1, "without {rules:?}");
@@ -116,9 +117,9 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_gesture_violates() {
     {
         let setup = without(&[rule], if is_long() { 9 } else { 8 });
         for (property, run) in search(&setup).unwrap().violations {
-            let mut state = State::new();
+            let mut state = ClusterState::new();
             for (place, gesture) in run.iter().enumerate() {
-                assert!(gestures(&setup, &state).contains(gesture), "{gesture} is not offered");
+                assert!(enabled_steps(&setup, &state).contains(gesture), "{gesture} is not offered");
                 let (next, violated) = apply(&setup, &state, gesture);
                 assert_eq!(violated.has(property), place + 1 == run.len(), "{}: {gesture}", property.name());
                 state = next;
@@ -129,89 +130,93 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_gesture_violates() {
 
 #[test]
 fn refusals_lead_a_leader_back_one_by_one_and_a_restart_forgets_what_is_volatile() {
-    let setup = Setup::default();
-    let mut state = State::new();
-    let mut does = |gesture: Gesture| {
-        assert!(gestures(&setup, &state).contains(&gesture), "{gesture} is not offered");
+    let setup = SearchConfig::default();
+    let mut state = ClusterState::new();
+    let mut does = |gesture: SearchStep| {
+        assert!(enabled_steps(&setup, &state).contains(&gesture), "{gesture} is not offered");
         state = apply(&setup, &state, &gesture).0;
         state.clone()
     };
-    let passage = Passage::Whole;
+    let passage = RpcDelivery::Whole;
     // S1 leads and commits two commands, which S2 stores.
-    does(Gesture::TimeOut(0));
-    does(Gesture::Ask { candidate: 0, voter: 1, passage });
-    does(Gesture::Request(0));
-    does(Gesture::Request(0));
-    let state = does(Gesture::Append { leader: 0, follower: 1, passage });
+    does(SearchStep::TimeOut(0));
+    does(SearchStep::Ask { candidate: 0, voter: 1, passage });
+    does(SearchStep::Request(0));
+    does(SearchStep::Request(0));
+    let state = does(SearchStep::Append { leader: 0, follower: 1, passage });
     assert_eq!((state.server(0).commit, state.server(1).commit), (2, 0));
-    let state = does(Gesture::Restart(0));
+    let state = does(SearchStep::Restart(0));
     assert_eq!((state.server(0).commit, state.server(0).role), (0, Role::Follower));
     assert_eq!((state.server(0).term, state.server(0).log.last()), (1, 2));
     // S2 leads in term 2, and S3 has nothing.
-    does(Gesture::TimeOut(1));
-    does(Gesture::Ask { candidate: 1, voter: 0, passage });
-    let of_s3 = |state: &State| match state.server(1).role {
+    does(SearchStep::TimeOut(1));
+    does(SearchStep::Ask { candidate: 1, voter: 0, passage });
+    let of_s3 = |state: &ClusterState| match state.server(1).role {
         Role::Leader { next, matched } => Some((next[2], matched[2])),
         _ => None,
     };
-    let heartbeat = Gesture::Heartbeat { leader: 1, follower: 2, passage };
+    let heartbeat = SearchStep::Heartbeat { leader: 1, follower: 2, passage };
     assert_eq!(of_s3(&does(heartbeat)), Some((2, 0)));
     assert_eq!(of_s3(&does(heartbeat)), Some((1, 0)));
     // The first entry has no predecessor to check, so this heartbeat succeeds.
     assert_eq!(of_s3(&does(heartbeat)), Some((1, 0)));
-    let state = does(Gesture::Append { leader: 1, follower: 2, passage });
+    let state = does(SearchStep::Append { leader: 1, follower: 2, passage });
     assert_eq!(of_s3(&state), Some((3, 2)));
     assert_eq!(state.server(2).log, state.server(1).log);
     // A majority has the entries, but they are from an older term.
     assert_eq!(state.server(1).commit, 0);
     // A heartbeat sent while an entry is pending confirms only the first two.
-    does(Gesture::Request(1));
+    does(SearchStep::Request(1));
     assert_eq!(of_s3(&does(heartbeat)), Some((3, 2)));
 }
 
 #[test]
 fn copies_of_a_vote_elect_only_where_one_vote_is_no_majority() {
-    let bounds = Bounds { terms: 1, entries: 1, restarts: 0, held: 2 };
-    let setup = Setup {
+    let bounds = SearchBounds { terms: 1, entries: 1, restarts: 0, held: 2 };
+    let setup = SearchConfig {
         bounds,
-        wanted: Wanted::AnyOf(Properties::of(&[ElectionSafety])),
+        wanted: SearchGoal::AnyOf(PropertySet::of(&[ElectionSafety])),
         ..without(&[Rule::CountVotesOnce], 10)
     };
     assert_eq!(depths(&setup), []);
     // With five servers, one candidate wins by a duplicated vote, and the other by two real ones.
-    assert_eq!(depths(&Setup { servers: 5, ..setup }), [(ElectionSafety, 7)]);
+    assert_eq!(depths(&SearchConfig { servers: 5, ..setup }), [(ElectionSafety, 7)]);
 }
 
 #[test]
 fn bounds_end_a_search_and_say_which() {
     let setup = without(&[], 3);
     let outcome = search(&setup).unwrap();
-    assert_eq!((outcome.end, outcome.depth), (End::Depth, 3));
-    let outcome = search(&Setup { states_max: 1000, depth_max: u32::MAX, ..setup }).unwrap();
-    assert_eq!((outcome.end, outcome.states), (End::States, 1001));
-    let outcome = search(&Setup { bytes_max: 1 << 24, depth_max: u32::MAX, ..setup }).unwrap();
-    assert_eq!(outcome.end, End::Memory);
-    let outcome = search(&Setup { wanted: Wanted::AllOf(Properties::default()), ..setup }).unwrap();
-    assert_eq!(outcome.end, End::Found);
+    assert_eq!((outcome.end, outcome.depth), (StopReason::Depth, 3));
+    let outcome = search(&SearchConfig { states_max: 1000, depth_max: u32::MAX, ..setup }).unwrap();
+    assert_eq!((outcome.end, outcome.states), (StopReason::States, 1001));
+    let outcome = search(&SearchConfig { bytes_max: 1 << 24, depth_max: u32::MAX, ..setup }).unwrap();
+    assert_eq!(outcome.end, StopReason::Memory);
+    let outcome =
+        search(&SearchConfig { wanted: SearchGoal::AllOf(PropertySet::default()), ..setup }).unwrap();
+    assert_eq!(outcome.end, StopReason::Found);
 }
 
 #[test]
 fn what_is_beyond_the_program_is_refused_with_the_limits() {
     let refused = |setup| search(&setup).unwrap_err();
-    assert_eq!(refused(Setup { servers: 6, ..Setup::default() }), "6 servers: it has to be 1 to 5.");
-    let bounds = Bounds { terms: 0, ..SMALL };
-    assert_eq!(refused(Setup { bounds, ..Setup::default() }), "0 terms: it has to be 1 to 7.");
+    assert_eq!(
+        refused(SearchConfig { servers: 6, ..SearchConfig::default() }),
+        "6 servers: it has to be 1 to 5."
+    );
+    let bounds = SearchBounds { terms: 0, ..SMALL };
+    assert_eq!(refused(SearchConfig { bounds, ..SearchConfig::default() }), "0 terms: it has to be 1 to 7.");
 }
 
 #[test]
 fn a_gesture_is_a_sentence() {
-    let ask = Gesture::Ask { candidate: 0, voter: 1, passage: Passage::ReplyHeld };
+    let ask = SearchStep::Ask { candidate: 0, voter: 1, passage: RpcDelivery::ReplyHeld };
     assert_eq!(ask.to_string(), "S1 asks S2 for its vote; the request arrives, its reply is held.");
-    let setup = Setup::default();
-    let state = [Gesture::TimeOut(0), ask]
+    let setup = SearchConfig::default();
+    let state = [SearchStep::TimeOut(0), ask]
         .iter()
-        .fold(State::new(), |state, gesture| apply(&setup, &state, gesture).0);
-    let release = gestures(&setup, &state).pop().unwrap();
+        .fold(ClusterState::new(), |state, gesture| apply(&setup, &state, gesture).0);
+    let release = enabled_steps(&setup, &state).pop().unwrap();
     assert_eq!(release.to_string(), "The vote of term 1 that S2 sent to S1 is released and arrives.");
 }
 

@@ -4,13 +4,13 @@ use super::cluster_trait::{
     ComparedEntry, ComparedState, MessageKind, MessageRoute, RaftCluster, ServerIndex, ServerInput,
 };
 use wavetank::raft::{
-    Body, Configuration, Durable, Effect, Entries, Entry, Index, Input, Message, Node, Options, Payload,
-    Rules, ServerId, Timer, Unobserved,
+    Configuration, DurableState, Effect, Entries, Entry, Index, Input, Message, MessageBody, Node, Options,
+    Payload, Rules, ServerId, Timer, Unobserved,
 };
 
 struct Server {
     node: Node,
-    disk: Durable,
+    disk: DurableState,
     applied: Vec<ComparedEntry>,
 }
 
@@ -36,7 +36,7 @@ impl WavetankCluster {
     pub fn new(servers: ServerIndex, options: Options, rules: Rules) -> WavetankCluster {
         let configuration = Configuration::of_first(servers as u8);
         let server = |slot| {
-            let disk = Durable::new(configuration);
+            let disk = DurableState::new(configuration);
             let node = Node::new(id(slot), options, &disk, rules, &mut Unobserved);
             Server { node, disk, applied: Vec::new() }
         };
@@ -90,8 +90,8 @@ impl WavetankCluster {
 /// also stays silent where we refuse a vote because of leader stickiness.
 fn is_sent_by_both(message: &Message, options: &Options) -> bool {
     match message.body {
-        Body::RequestVoteReply { asked, .. } => asked == message.term,
-        Body::AppendEntriesReply { asked, .. } => asked == message.term || options.pre_vote,
+        MessageBody::RequestVoteReply { asked, .. } => asked == message.term,
+        MessageBody::AppendEntriesReply { asked, .. } => asked == message.term || options.pre_vote,
         _ => true,
     }
 }
@@ -122,7 +122,7 @@ impl RaftCluster for WavetankCluster {
     }
 
     fn without_entries(mut message: Message) -> Message {
-        if let Body::AppendEntries { entries, .. } = &mut message.body {
+        if let MessageBody::AppendEntries { entries, .. } = &mut message.body {
             *entries = Entries::default();
         }
         message
@@ -130,20 +130,20 @@ impl RaftCluster for WavetankCluster {
 
     fn route(message: &Message) -> MessageRoute {
         let kind = match message.body {
-            Body::PreVote { .. } => MessageKind::PreVoteRequest,
-            Body::PreVoteReply { .. } => MessageKind::PreVoteReply,
-            Body::RequestVote { .. } => MessageKind::VoteRequest,
-            Body::RequestVoteReply { .. } => MessageKind::VoteReply,
-            Body::AppendEntries { .. } => MessageKind::AppendRequest,
-            Body::AppendEntriesReply { .. } => MessageKind::AppendReply,
-            Body::TimeoutNow => MessageKind::TimeoutNow,
+            MessageBody::PreVote { .. } => MessageKind::PreVoteRequest,
+            MessageBody::PreVoteReply { .. } => MessageKind::PreVoteReply,
+            MessageBody::RequestVote { .. } => MessageKind::VoteRequest,
+            MessageBody::RequestVoteReply { .. } => MessageKind::VoteReply,
+            MessageBody::AppendEntries { .. } => MessageKind::AppendRequest,
+            MessageBody::AppendEntriesReply { .. } => MessageKind::AppendReply,
+            MessageBody::TimeoutNow => MessageKind::TimeoutNow,
             ref other => unreachable!("{other:?} is not sent here"),
         };
         let (fresh, about) = match &message.body {
-            Body::AppendEntries { entries, .. } => {
+            MessageBody::AppendEntries { entries, .. } => {
                 (entries.iter().any(|entry| entry.term == message.term), None)
             }
-            Body::PreVote { asked, .. } => (false, Some(asked.0)),
+            MessageBody::PreVote { asked, .. } => (false, Some(asked.0)),
             _ => (false, None),
         };
         MessageRoute { from: message.from.slot(), to: message.to.slot(), kind, fresh, about }

@@ -9,8 +9,8 @@ mod random;
 mod simulated;
 
 use std::time::{Duration, Instant};
-use wavetank::check::history::{History, Operation};
-use wavetank::check::linearizability::{Bounds, Verdict, judge};
+use wavetank::check::history::{ClientHistory, HistoryOperation};
+use wavetank::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge};
 
 /// The default number of histories.
 pub const HISTORIES: u64 = 10_000;
@@ -60,33 +60,34 @@ pub fn run_large(histories: u64) -> bool {
     tally.different == 0
 }
 
-fn compare(what: &str, histories: impl Iterator<Item = History>) -> VerdictCounts {
+fn compare(what: &str, histories: impl Iterator<Item = ClientHistory>) -> VerdictCounts {
     let mut tally = VerdictCounts::default();
     for history in histories {
-        let history = History(with_distinct_times(history.0));
+        let history = ClientHistory(with_distinct_times(history.0));
         tally.histories += 1;
         tally.operations += history.0.len() as u64;
         tally.unanswered += history.0.iter().filter(|operation| operation.done.is_none()).count() as u64;
         let start = Instant::now();
-        let ours = judge(&history, Bounds::default(), |_| true).verdict;
+        let ours = judge(&history, LinearizabilityLimits::default(), |_| true).verdict;
         let our_time = start.elapsed();
         let theirs = porcupine::PorcupineHistory::new(&history);
-        let verdict = theirs.check_within(if ours == Verdict::Undecided { LATE } else { SOON });
+        let verdict =
+            theirs.check_within(if ours == LinearizabilityVerdict::Undecided { LATE } else { SOON });
         // Time porcupine without a limit, since a limit makes it start a thread.
         let start = Instant::now();
         let theirs = verdict.map(|_| theirs.check());
         let their_time = start.elapsed();
         *match ours {
-            Verdict::Yes => &mut tally.yes,
-            Verdict::No(_) => &mut tally.no,
-            Verdict::Undecided => &mut tally.undecided,
+            LinearizabilityVerdict::Yes => &mut tally.yes,
+            LinearizabilityVerdict::No(_) => &mut tally.no,
+            LinearizabilityVerdict::Undecided => &mut tally.undecided,
         } += 1;
         tally.undecided_by_them += u64::from(theirs.is_none());
         let different = match (&ours, theirs) {
             (_, None) => false,
             // We must decide every history that porcupine can.
-            (Verdict::Undecided, Some(_)) => true,
-            (ours, Some(theirs)) => (*ours == Verdict::Yes) != theirs,
+            (LinearizabilityVerdict::Undecided, Some(_)) => true,
+            (ours, Some(theirs)) => (*ours == LinearizabilityVerdict::Yes) != theirs,
         };
         if different {
             tally.different += 1;
@@ -133,7 +134,7 @@ fn print_counts(what: &str, tally: &mut VerdictCounts) {
 }
 
 /// Makes all timestamps distinct, ordering a return before a simultaneous call.
-fn with_distinct_times(mut operations: Vec<Operation>) -> Vec<Operation> {
+fn with_distinct_times(mut operations: Vec<HistoryOperation>) -> Vec<HistoryOperation> {
     let mut moments: Vec<(u64, u8, usize)> = Vec::new();
     for (which, operation) in operations.iter().enumerate() {
         let at_once = operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us);

@@ -3,8 +3,8 @@
 use porcupine_rs::{CheckResult, Model, Operation};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use wavetank::check::history::{self, Answer, History};
-use wavetank::kv::{Op, Output};
+use wavetank::check::history::{self, ClientHistory, OperationResult};
+use wavetank::kv::{KvOutput, Op};
 
 /// One key of our store.
 #[derive(Clone, Debug)]
@@ -14,7 +14,7 @@ impl Model for SingleKeyModel {
     /// What the key holds.
     type State = Option<String>;
     /// What was asked, and the answer, if there was one.
-    type Op = (Op, Option<Answer>);
+    type Op = (Op, Option<OperationResult>);
     type Metadata = ();
 
     fn partition_operations(history: &[Operation<SingleKeyModel>]) -> Vec<Vec<Operation<SingleKeyModel>>> {
@@ -29,11 +29,11 @@ impl Model for SingleKeyModel {
         None
     }
 
-    fn step(state: &Option<String>, (op, told): &(Op, Option<Answer>)) -> (bool, Option<String>) {
-        let told = |fits: &dyn Fn(&Output) -> bool| match told {
+    fn step(state: &Option<String>, (op, told): &(Op, Option<OperationResult>)) -> (bool, Option<String>) {
+        let told = |fits: &dyn Fn(&KvOutput) -> bool| match told {
             None => true,
-            Some(Answer::Output(output)) => fits(output),
-            Some(Answer::Mismatch) => fits(&Output::Cas { swapped: false, was: state.clone() }),
+            Some(OperationResult::Output(output)) => fits(output),
+            Some(OperationResult::Mismatch) => fits(&KvOutput::Cas { swapped: false, was: state.clone() }),
         };
         match op {
             Op::Put { value, .. } | Op::Set { value } => (true, Some(value.clone())),
@@ -42,18 +42,18 @@ impl Model for SingleKeyModel {
             Op::Cas { expect, value, .. } => {
                 let finds = expect == state;
                 let fits = told(
-                    &|output| matches!(output, Output::Cas { swapped, was } if *swapped == finds && was == state),
+                    &|output| matches!(output, KvOutput::Cas { swapped, was } if *swapped == finds && was == state),
                 );
                 (fits, if finds { Some(value.clone()) } else { state.clone() })
             }
             Op::Increment { .. } => {
                 let number = state.as_ref().and_then(|text| text.parse::<i64>().ok()).unwrap_or(0);
                 let after = Some(number.wrapping_add(1).to_string());
-                let fits = told(&|output| matches!(output, Output::Value(made) if *made == after));
+                let fits = told(&|output| matches!(output, KvOutput::Value(made) if *made == after));
                 (fits, after)
             }
             Op::Get { .. } | Op::Submit { .. } | Op::Register { .. } => {
-                let fits = told(&|output| matches!(output, Output::Value(read) if read == state));
+                let fits = told(&|output| matches!(output, KvOutput::Value(read) if read == state));
                 (fits, state.clone())
             }
         }
@@ -64,7 +64,7 @@ impl Model for SingleKeyModel {
 pub struct PorcupineHistory(Vec<Operation<SingleKeyModel>>);
 
 impl PorcupineHistory {
-    pub fn new(history: &History) -> PorcupineHistory {
+    pub fn new(history: &ClientHistory) -> PorcupineHistory {
         let end = history.0.iter().map(|operation| operation.call_us.max(returned_us(operation))).max();
         let operation = |(place, operation): (i64, &history::Operation)| Operation {
             client_id: Some(operation.client),

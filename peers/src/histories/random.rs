@@ -1,8 +1,8 @@
 //! Generates random client histories: linearizable ones, and ones with a corrupted result or timestamp.
 
-use wavetank::check::history::{Answer, Done, History, Operation};
-use wavetank::kv::{Op, Output, Store};
-use wavetank::sim::{Purpose, Seed, draw};
+use wavetank::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
+use wavetank::kv::{KvOutput, KvStore, Op};
+use wavetank::sim::{SamplePurpose, Seed, sample};
 
 /// Random numbers from the simulator's hash, which are the same on every machine.
 pub struct HistoryRng {
@@ -32,7 +32,7 @@ impl HistoryRng {
 
     fn below(&mut self, n: u64) -> u64 {
         self.drawn += 1;
-        draw(self.seed, Purpose::Latency, 0, self.drawn, 0) % n
+        sample(self.seed, SamplePurpose::Latency, 0, self.drawn, 0) % n
     }
 
     fn op(&mut self, kind: &HistoryParameters) -> Op {
@@ -83,14 +83,14 @@ impl HistoryRng {
 }
 
 /// Returns a history that is linearizable by construction.
-pub fn good(seed: u64) -> History {
+pub fn good(seed: u64) -> ClientHistory {
     let rng = &mut HistoryRng::new(seed);
     let kind = rng.small();
     make(&kind, rng)
 }
 
 /// Returns a corrupted history, which may or may not be linearizable.
-pub fn spoiled(seed: u64) -> History {
+pub fn spoiled(seed: u64) -> ClientHistory {
     let rng = &mut HistoryRng::new(seed ^ 0x5bad_5eed);
     let kind = rng.small();
     let mut history = make(&kind, rng);
@@ -101,7 +101,7 @@ pub fn spoiled(seed: u64) -> History {
 }
 
 /// Returns a large history. Half are linearizable by construction, and the rest are corrupted.
-pub fn large(seed: u64) -> History {
+pub fn large(seed: u64) -> ClientHistory {
     let rng = &mut HistoryRng::new(seed ^ 0x1a49_e000_0000);
     let kind = rng.large();
     let mut history = make(&kind, rng);
@@ -111,10 +111,10 @@ pub fn large(seed: u64) -> History {
     history
 }
 
-fn make(kind: &HistoryParameters, rng: &mut HistoryRng) -> History {
+fn make(kind: &HistoryParameters, rng: &mut HistoryRng) -> ClientHistory {
     let mut free_us = vec![0; kind.clients as usize];
-    let mut store = Store::default();
-    let mut history = History::default();
+    let mut store = KvStore::default();
+    let mut history = ClientHistory::default();
     for moment_us in (1..=kind.operations).map(|n| 10 * n) {
         let client = rng.below(kind.clients);
         let free_us = &mut free_us[client as usize];
@@ -133,22 +133,30 @@ fn make(kind: &HistoryParameters, rng: &mut HistoryRng) -> History {
             let at_us = moment_us + rng.below(kind.span);
             *free_us = at_us;
             let output = store.carry_out(&op);
-            let hides = matches!(output, Output::Cas { swapped: false, .. }) && rng.below(2) == 0;
-            Some(Done { at_us, answer: if hides { Answer::Mismatch } else { output.into() } })
+            let hides = matches!(output, KvOutput::Cas { swapped: false, .. }) && rng.below(2) == 0;
+            Some(OperationReturn {
+                at_us,
+                answer: if hides { OperationResult::Mismatch } else { output.into() },
+            })
         };
-        history.0.push(Operation { client, op, call_us, done });
+        history.0.push(HistoryOperation { client, op, call_us, done });
     }
     history
 }
 
 /// Changes the result or the timing of one operation.
-fn spoil(operations: &mut [Operation], rng: &mut HistoryRng) {
+fn spoil(operations: &mut [HistoryOperation], rng: &mut HistoryRng) {
     let which = rng.below(operations.len() as u64) as usize;
-    let Operation { call_us, done, .. } = &mut operations[which];
+    let HistoryOperation { call_us, done, .. } = &mut operations[which];
     let value = (rng.below(3) > 0).then(|| rng.below(4).to_string());
     match (done, rng.below(3)) {
-        (Some(Done { answer: Answer::Output(Output::Value(was)), .. }), 0 | 1) => *was = value,
-        (Some(Done { answer: Answer::Output(Output::Cas { swapped, was }), .. }), 0 | 1) => {
+        (Some(OperationReturn { answer: OperationResult::Output(KvOutput::Value(was)), .. }), 0 | 1) => {
+            *was = value
+        }
+        (
+            Some(OperationReturn { answer: OperationResult::Output(KvOutput::Cas { swapped, was }), .. }),
+            0 | 1,
+        ) => {
             (*swapped, *was) = (rng.below(2) == 0, value);
         }
         (Some(done), _) => {

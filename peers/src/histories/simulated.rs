@@ -1,10 +1,10 @@
 //! Collects client histories from simulated runs with faults and unconfirmed reads, some of which are stale.
 //! Clients have no sessions, so a retry counts as a second operation after an unanswered one.
 
-use wavetank::check::history::{Done, History, Operation};
+use wavetank::check::history::{ClientHistory, HistoryOperation, OperationReturn};
 use wavetank::kv::Op;
-use wavetank::raft::{Guard, Observer, ReadMode, Rule, Rules};
-use wavetank::sim::{Action, Client, Event, Outcome, Seed, Stepped, Watch, World, chaos};
+use wavetank::raft::{Guard, GuardObserver, ReadMode, Rule, Rules};
+use wavetank::sim::{Action, Client, Event, RequestOutcome, Seed, StepReport, World, WorldObserver, chaos};
 
 /// How long a run lasts.
 const RUN_US: u64 = 20_000_000;
@@ -12,13 +12,13 @@ const RUN_US: u64 = 20_000_000;
 /// Records the clients' requests and results.
 #[derive(Default)]
 struct HistoryRecorder {
-    history: History,
+    history: ClientHistory,
     /// For each client: the serial of its last result, the start of its pending request, and its number of
     /// timeouts.
     known: [(Option<u32>, u64, u32); 2],
 }
 
-impl Observer for HistoryRecorder {
+impl GuardObserver for HistoryRecorder {
     fn watches(&self) -> bool {
         false
     }
@@ -26,8 +26,8 @@ impl Observer for HistoryRecorder {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for HistoryRecorder {
-    fn happened(&mut self, world: &World, step: &Stepped, _: Option<Event>) {
+impl WorldObserver for HistoryRecorder {
+    fn happened(&mut self, world: &World, step: &StepReport, _: Option<Event>) {
         let client = step.client.and_then(|id| world.clients().iter().find(|client| client.id == id));
         if let Some(client) = client {
             self.hear(client);
@@ -45,14 +45,14 @@ impl HistoryRecorder {
         {
             *told = Some(finished.serial);
             let done = match &finished.outcome {
-                Outcome::Done(output) => {
-                    Some(Done { at_us: finished.returned_us, answer: output.clone().into() })
+                RequestOutcome::Done(output) => {
+                    Some(OperationReturn { at_us: finished.returned_us, answer: output.clone().into() })
                 }
-                Outcome::Unknown | Outcome::Failed => None,
+                RequestOutcome::Unknown | RequestOutcome::Failed => None,
             };
-            if finished.outcome != Outcome::Failed && finished.op.key().is_some() {
+            if finished.outcome != RequestOutcome::Failed && finished.op.key().is_some() {
                 let (op, call_us) = (finished.op.clone(), finished.called_us);
-                operations.push(Operation { client: number, op, call_us, done });
+                operations.push(HistoryOperation { client: number, op, call_us, done });
             }
         }
         let Some(call) = &client.call else { return };
@@ -60,7 +60,7 @@ impl HistoryRecorder {
             (*called_us, *unanswered) = (call.called_us, 0);
         }
         if *unanswered < call.unanswered && call.op.key().is_some() {
-            operations.push(Operation {
+            operations.push(HistoryOperation {
                 client: 0,
                 op: call.op.clone(),
                 call_us: call.called_us,
@@ -72,7 +72,7 @@ impl HistoryRecorder {
 }
 
 /// Returns the client history of a run with this seed's random faults.
-pub fn history(seed: u64) -> History {
+pub fn history(seed: u64) -> ClientHistory {
     let (mut setup, actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, RUN_US);
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit, Rule::LeaseBoundedByDrift];
     setup.rules_off = Rules::without(&off);

@@ -1,8 +1,8 @@
 //! Runs the same query on our search and on the independent model checker `figure2`.
 
-use figure2::{End, Properties, Setup, Wanted};
+use figure2::{PropertySet, SearchGoal};
 use wavetank::check::Property;
-use wavetank::explore::{Bounds, Ended, Gesture, Grain, Search, first_violations};
+use wavetank::explore::{Granularity, SearchBounds, SearchConfig, SearchStep, StopReason, first_violations};
 use wavetank::raft::{Rule, Rules};
 
 /// Lists the rules that both searches know.
@@ -23,7 +23,7 @@ pub const PROPERTIES: [(Property, figure2::Property); 5] = [
 #[derive(Clone, Debug)]
 pub struct ViolationQuery {
     pub off: Vec<Rule>,
-    pub bounds: Bounds,
+    pub bounds: SearchBounds,
     /// The maximum number of steps in a run.
     pub steps_max: u32,
     /// The memory limit of each search.
@@ -55,21 +55,25 @@ impl ViolationDepths {
 }
 
 /// Runs our search. Returns its result and the violating runs.
-pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<Gesture>)>) {
+pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<SearchStep>)>) {
     let ViolationQuery { bounds, steps_max, bytes_max, threads, .. } = *question;
-    let search = Search {
+    let search = SearchConfig {
         rules: Rules::without(&question.off),
         bounds,
         steps_max,
         bytes_max,
         threads,
-        ..Search::new(3, Grain::Gesture, "violated(ElectionSafety)".parse().expect("it is a goal"))
+        ..SearchConfig::new(
+            3,
+            Granularity::Gesture,
+            "violated(ElectionSafety)".parse().expect("it is a goal"),
+        )
     };
     let (told, found) = first_violations(&search, &PROPERTIES.map(|(property, _)| property), |_| true);
     let run = |property| told.iter().find(|(violated, _)| *violated == property);
     let answer = ViolationDepths {
         fewest: PROPERTIES.map(|(property, _)| run(property).map(|(_, run)| run.len())),
-        cut: matches!(found.ended, Ended::Memory | Ended::States),
+        cut: matches!(found.ended, StopReason::Memory | StopReason::States),
         depth: found.progress.depth,
         states: found.progress.states,
     };
@@ -79,26 +83,26 @@ pub fn ours(question: &ViolationQuery) -> (ViolationDepths, Vec<(Property, Vec<G
 /// Runs `figure2`. Returns its result and the violating runs.
 pub fn theirs(
     question: &ViolationQuery,
-) -> (ViolationDepths, Vec<(figure2::Property, Vec<figure2::Gesture>)>) {
+) -> (ViolationDepths, Vec<(figure2::Property, Vec<figure2::SearchStep>)>) {
     let rules: Vec<_> = question.off.iter().filter_map(|rule| figure2::Rule::named(rule.name())).collect();
-    let Bounds { term_max, log_max, restarts_max, messages_max, .. } = question.bounds;
-    let setup = Setup {
+    let SearchBounds { term_max, log_max, restarts_max, messages_max, .. } = question.bounds;
+    let setup = figure2::SearchConfig {
         rules: figure2::Rules::without(&rules),
-        bounds: figure2::Bounds {
+        bounds: figure2::SearchBounds {
             terms: term_max as u8,
             entries: log_max as u8,
             restarts: restarts_max,
             held: messages_max,
         },
-        wanted: Wanted::AllOf(Properties::of(&figure2::Property::ALL)),
+        wanted: SearchGoal::AllOf(PropertySet::of(&figure2::Property::ALL)),
         depth_max: question.steps_max,
         bytes_max: question.bytes_max,
-        ..Setup::default()
+        ..figure2::SearchConfig::default()
     };
     let outcome = figure2::search(&setup).expect("these bounds are within its own");
     let answer = ViolationDepths {
         fewest: PROPERTIES.map(|(_, property)| outcome.fewest(property)),
-        cut: matches!(outcome.end, End::Memory | End::States),
+        cut: matches!(outcome.end, figure2::StopReason::Memory | figure2::StopReason::States),
         depth: outcome.depth,
         states: outcome.states,
     };

@@ -3,8 +3,8 @@
 
 mod both_searches;
 
-use both_searches::{ViolationDepths, PROPERTIES, ViolationQuery, ours, rules, theirs};
-use wavetank::explore::{Bounds, Grain, threads};
+use both_searches::{PROPERTIES, ViolationDepths, ViolationQuery, ours, rules, theirs};
+use wavetank::explore::{Granularity, SearchBounds, threads};
 use wavetank::raft::Rule;
 
 /// The maximum number of steps with one rule off, and with two.
@@ -45,7 +45,7 @@ struct QueryTotals {
 
 impl QueryTotals {
     fn add(&mut self, off: Vec<Rule>, steps_max: u32) {
-        let bounds = Bounds::of(Grain::Gesture);
+        let bounds = SearchBounds::of(Granularity::Gesture);
         let question = ViolationQuery { off, bounds, steps_max, bytes_max: BYTES, threads: threads() };
         let ((ours, our_runs), (theirs, their_runs)) = (ours(&question), theirs(&question));
         self.asked += 1;
@@ -74,7 +74,12 @@ impl QueryTotals {
     }
 }
 
-fn row(question: &ViolationQuery, property: &str, answers: [&ViolationDepths; 2], fewest: [Option<usize>; 2]) -> String {
+fn row(
+    question: &ViolationQuery,
+    property: &str,
+    answers: [&ViolationDepths; 2],
+    fewest: [Option<usize>; 2],
+) -> String {
     let names: Vec<&str> = question.off.iter().map(|rule| rule.name()).collect();
     let said = |i: usize| match fewest[i] {
         Some(gestures) => gestures.to_string(),

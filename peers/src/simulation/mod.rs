@@ -14,7 +14,7 @@ use crate::statistics::spread;
 use raft_rs_loop::{RaftRsSettings, RaftRsSimulation};
 use std::time::Instant;
 use wavetank::raft::{TimerRange, Unobserved};
-use wavetank::sim::{Options, Setup, World};
+use wavetank::sim::{Setup, SimOptions, World};
 
 /// The number of rounds. Every variant runs once per round.
 const ROUNDS: u64 = 11;
@@ -63,7 +63,7 @@ fn compare(workload: &str, request_every_us: u64) {
 
 fn run_ours(workload_every_us: u64, seed: u64) -> (f64, u64) {
     let fsync = TimerRange { min_us: 0, max_us: 0 };
-    let options = Options { fsync, workload_every_us, ..Options::raftscope() };
+    let options = SimOptions { fsync, workload_every_us, ..SimOptions::raftscope() };
     let mut world = World::new(&Setup { options, ..Setup::new(5, seed) });
     let speed = timed(|| world.run_until(SECONDS * 1_000_000, &mut Unobserved));
     assert_eq!(world.servers().iter().filter(|server| server.node.is_leader()).count(), 1);

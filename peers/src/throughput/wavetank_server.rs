@@ -3,14 +3,14 @@
 use super::cluster::{AppliedChecksum, Server, command};
 use std::ops::Range;
 use wavetank::raft::{
-    Configuration, Durable, Effect, Index, Input, Message, Node, Options, Payload, Rules, ServerId, Timer,
-    Unobserved,
+    Configuration, DurableState, Effect, Index, Input, Message, Node, Options, Payload, Rules, ServerId,
+    Timer, Unobserved,
 };
 
 /// A node with its disk and state machine.
 pub struct WavetankServer {
     node: Node,
-    disk: Durable,
+    disk: DurableState,
     /// The effects of the last step. `spare` is the buffer for those of the next.
     effects: Vec<Effect>,
     spare: Vec<Effect>,
@@ -21,7 +21,7 @@ pub struct WavetankServer {
 /// Creates server `id` of a cluster of `servers`.
 pub fn server(id: u8, servers: u8) -> WavetankServer {
     let id = ServerId::new(id).expect("few servers");
-    let disk = Durable::new(Configuration::of_first(servers));
+    let disk = DurableState::new(Configuration::of_first(servers));
     WavetankServer {
         node: Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved),
         disk,

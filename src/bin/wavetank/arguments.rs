@@ -2,4 +2,4 @@
 
 pub mod recording;
 pub mod search_limits;
-pub mod values;
+pub mod value_parsers;

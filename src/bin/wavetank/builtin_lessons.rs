@@ -9,7 +9,7 @@ use wavetank::learn::lesson::TEXT_MAX;
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/static/lessons/en");
 
 /// The text of a lesson's file, or else of the built-in lesson with that name.
-pub fn lesson_text(path: &InputFile) -> Result<String, CliError> {
+pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
     let is_name = path.components().count() == 1 && path.extension().is_none() && !path.is_stdin();
     if path.is_file() || !is_name {
         return path.read_text(TEXT_MAX as u64);
@@ -25,13 +25,13 @@ pub fn lesson_text(path: &InputFile) -> Result<String, CliError> {
 }
 
 /// The name and the title of each built-in lesson, in the order of the course.
-pub fn lessons() -> Vec<(String, String)> {
+pub fn list_lessons() -> Vec<(String, String)> {
     #[derive(Deserialize)]
-    struct Row {
+    struct LessonIndexRow {
         lesson: String,
         title: String,
     }
     let index = LESSONS.get_file("index.json").and_then(|file| file.contents_utf8()).unwrap_or_default();
-    let rows: Vec<Row> = serde_json::from_str(index).unwrap_or_default();
+    let rows: Vec<LessonIndexRow> = serde_json::from_str(index).unwrap_or_default();
     rows.into_iter().map(|row| (row.lesson, row.title)).collect()
 }

@@ -1,6 +1,6 @@
 //! How a command ends: its outcome or error, and the exit code for each.
 
-use crate::interrupt::{self, Stopped};
+use crate::interrupt::{self, InterruptedError};
 use std::io;
 use std::path::Path;
 
@@ -34,7 +34,7 @@ impl CliOutcome {
             CliOutcome::Success => 0,
             CliOutcome::Negative => 1,
             CliOutcome::LimitReached => 3,
-            CliOutcome::Interrupted => interrupt::CODE,
+            CliOutcome::Interrupted => interrupt::EXIT_CODE,
         }
     }
 }
@@ -51,7 +51,7 @@ pub fn write_error(path: &Path, why: &io::Error) -> CliError {
     if why.kind() == io::ErrorKind::BrokenPipe {
         return CliError::PipeClosed;
     }
-    if let Some(stopped) = why.get_ref().and_then(|inner| inner.downcast_ref::<Stopped>()) {
+    if let Some(stopped) = why.get_ref().and_then(|inner| inner.downcast_ref::<InterruptedError>()) {
         return CliError::Interrupted(format!("{stopped} before the end of the run."));
     }
 

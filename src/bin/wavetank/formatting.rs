@@ -5,12 +5,12 @@ use serde::Serialize;
 use std::time::Duration;
 
 /// Formats a number with its noun: `1 run`, `2 runs`.
-pub fn count(number: u64, what: &str) -> String {
+pub fn pluralise(number: u64, what: &str) -> String {
     format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }
 
 /// Formats a duration in at most two units, such as `3 min 05 s`.
-pub fn lasting(time: Duration) -> String {
+pub fn format_duration(time: Duration) -> String {
     match time.as_secs() {
         seconds @ 0..60 => format!("{seconds} s"),
         seconds @ 60..3600 => format!("{} min {:02} s", seconds / 60, seconds % 60),
@@ -24,7 +24,7 @@ pub fn json_line(result: &impl Serialize) -> String {
 }
 
 /// Quotes a word for the user's shell.
-pub fn quoted(word: &str) -> String {
+pub fn quote_for_shell(word: &str) -> String {
     if !cfg!(windows) {
         // Only a NUL can't be quoted, and no argument contains one.
         return shlex::try_quote(word).unwrap_or_default().into_owned();

@@ -1,4 +1,4 @@
-//! Handles Ctrl-C. By default it ends the program at once. After a command calls [`heeded`], the first Ctrl-C
+//! Handles Ctrl-C. By default it ends the program at once. After a command calls [`enable_graceful_stop`], the first Ctrl-C
 //! only asks it to stop with partial results, and the second ends the program.
 
 use signal_hook::consts::SIGINT;
@@ -8,56 +8,56 @@ use std::sync::{Arc, LazyLock};
 use std::{fmt, io};
 
 /// The conventional exit code after Ctrl-C: 128 plus the number of SIGINT.
-pub const CODE: u8 = 130;
+pub const EXIT_CODE: u8 = 130;
 
 /// Whether a signal has asked the command to stop.
-static ASKED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
+static STOP_REQUESTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 /// Whether Ctrl-C ends the program at once.
-static AT_ONCE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool::new(true)));
+static EXIT_AT_ONCE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool::new(true)));
 
 /// Installs the signal handlers. If that fails, Ctrl-C keeps its default effect.
-pub fn listen() {
+pub fn install_handlers() {
     let flag = |flag: &Arc<AtomicBool>| Arc::clone(flag);
     // Handlers run in the order of registration, so the first Ctrl-C arms the shutdown for the second.
-    let _ = register_conditional_shutdown(SIGINT, i32::from(CODE), flag(&AT_ONCE))
-        .and_then(|_| register(SIGINT, flag(&AT_ONCE)))
-        .and_then(|_| register(SIGINT, flag(&ASKED)));
+    let _ = register_conditional_shutdown(SIGINT, i32::from(EXIT_CODE), flag(&EXIT_AT_ONCE))
+        .and_then(|_| register(SIGINT, flag(&EXIT_AT_ONCE)))
+        .and_then(|_| register(SIGINT, flag(&STOP_REQUESTED)));
 }
 
 /// Makes the next Ctrl-C set the returned flag instead of ending the program. The caller has to poll the
 /// flag.
-pub fn heeded() -> Arc<AtomicBool> {
-    AT_ONCE.store(false, Ordering::Relaxed);
-    Arc::clone(&ASKED)
+pub fn enable_graceful_stop() -> Arc<AtomicBool> {
+    EXIT_AT_ONCE.store(false, Ordering::Relaxed);
+    Arc::clone(&STOP_REQUESTED)
 }
 
 /// Whether Ctrl-C has asked the command to stop.
-pub fn asked() -> bool {
-    ASKED.load(Ordering::Relaxed)
+pub fn is_requested() -> bool {
+    STOP_REQUESTED.load(Ordering::Relaxed)
 }
 
 /// The error that aborts a replay after Ctrl-C.
 #[derive(Debug)]
-pub struct Stopped;
+pub struct InterruptedError;
 
-impl fmt::Display for Stopped {
+impl fmt::Display for InterruptedError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("stopped by Ctrl-C")
     }
 }
 
-impl std::error::Error for Stopped {}
+impl std::error::Error for InterruptedError {}
 
 /// Returns an error after Ctrl-C, so that a listener can abort its replay.
-pub fn go_on() -> io::Result<()> {
-    if asked() { Err(io::Error::other(Stopped)) } else { Ok(()) }
+pub fn check() -> io::Result<()> {
+    if is_requested() { Err(io::Error::other(InterruptedError)) } else { Ok(()) }
 }
 
-/// Like [`heeded`], for a command with child processes. The signals with which a system ends a program count as Ctrl-C,
+/// Like [`enable_graceful_stop`], for a command with child processes. The signals with which a system ends a program count as Ctrl-C,
 /// so that the command can end its children first.
-pub fn heeded_with_children() -> Arc<AtomicBool> {
-    let _ = register(signal_hook::consts::SIGTERM, Arc::clone(&ASKED));
+pub fn enable_graceful_stop_with_children() -> Arc<AtomicBool> {
+    let _ = register(signal_hook::consts::SIGTERM, Arc::clone(&STOP_REQUESTED));
     #[cfg(unix)]
-    let _ = register(signal_hook::consts::SIGHUP, Arc::clone(&ASKED));
-    heeded()
+    let _ = register(signal_hook::consts::SIGHUP, Arc::clone(&STOP_REQUESTED));
+    enable_graceful_stop()
 }

@@ -16,42 +16,42 @@ mod terminal;
 mod unreachable_state;
 
 use crate::exit::{CliError, CliOutcome, CliResult};
-use crate::terminal::{complain, report};
+use crate::terminal::{print_diagnostic, print_report};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use commands::{
-    check_history, export, fuzz, grade, lesson, measure, merge, new, open, power, reach, rules, run, search,
-    sheet, shrink, test, together,
+    answer_sheet, check_history, detection_time, export, fuzz, grade, lesson, measure, merge_shards,
+    new_server, open_logs, reach_state, rule_pairs, rules, run, search, shrink, test_server,
 };
 use std::process::ExitCode;
 
 /// Simulate Raft clusters, test your own server, and check the logs of real ones
 #[derive(Parser)]
 #[command(name = "wavetank", version)]
-struct Cli {
+struct CliArgs {
     #[command(subcommand)]
-    command: Command,
+    command: CliCommand,
 }
 
 #[derive(Subcommand)]
-enum Command {
+enum CliCommand {
     /// Replay a recording and report what happened
     Run(run::RunArgs),
     /// Look for violations under random faults, one run per seed
     Fuzz(fuzz::FuzzArgs),
     /// Add up a fuzzing campaign's shards, and shrink its findings
-    Merge(merge::MergeArgs),
+    Merge(merge_shards::MergeArgs),
     /// Compare settings by failover time, commit time or availability
     Measure(measure::MeasureArgs),
     /// Find the shortest run that reaches a goal
     Search(search::SearchArgs),
     /// Find a run that leads to a state, or explain why none does
-    Reach(reach::ReachArgs),
+    Reach(reach_state::ReachArgs),
     /// Answer exam questions about logs: elections, safety, repairs
-    Sheet(sheet::SheetArgs),
+    Sheet(answer_sheet::AnswerSheetArgs),
     /// Write starter code for a Raft server in Python or JavaScript
-    New(new::NewArgs),
+    New(new_server::NewArgs),
     /// Test your own Raft server, in any language, against Figure 2
-    Test(test::TestArgs),
+    Test(test_server::TestArgs),
     /// Reduce a recording to a small one with the same violation
     Shrink(shrink::ShrinkArgs),
     /// Export a recorded run for other programs
@@ -59,7 +59,7 @@ enum Command {
     /// Check whether a history of client operations is linearizable
     CheckHistory(check_history::CheckHistoryArgs),
     /// Summarise and check the logs of etcd, OVSDB, NATS and others
-    Open(open::OpenArgs),
+    Open(open_logs::OpenArgs),
     /// Check, list and export lessons for the page
     Lesson(lesson::LessonArgs),
     /// Grade what learners have saved of a lesson
@@ -67,9 +67,9 @@ enum Command {
     /// List the rules that can be turned off
     Rules,
     /// Measure how soon random faults show that a rule is off
-    Power(power::PowerArgs),
+    Power(detection_time::DetectionTimeArgs),
     /// Find violations that need several rules off
-    Together(together::TogetherArgs),
+    Together(rule_pairs::RulePairsArgs),
     /// Print a completion script for a shell
     Completions {
         /// The shell
@@ -78,7 +78,7 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    interrupt::listen();
+    interrupt::install_handlers();
     // By itself, anstream colours a dumb terminal if CI or CLICOLOR is set.
     if terminal::is_dumb() {
         anstream::ColorChoice::Never.write_global();
@@ -88,11 +88,11 @@ fn main() -> ExitCode {
         Ok(outcome) => ExitCode::from(outcome.code()),
         Err(CliError::PipeClosed) => ExitCode::SUCCESS,
         Err(CliError::Interrupted(message)) => {
-            complain(&message);
-            ExitCode::from(interrupt::CODE)
+            print_diagnostic(&message);
+            ExitCode::from(interrupt::EXIT_CODE)
         }
         Err(CliError::Message(message)) => {
-            complain(&message);
+            print_diagnostic(&message);
             ExitCode::from(2)
         }
     }
@@ -112,32 +112,32 @@ fn run_command_line() -> CliResult {
         )));
     }
 
-    let matches = help::extend(Cli::command()).get_matches();
-    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
+    let matches = help::extend(CliArgs::command()).get_matches();
+    let cli = CliArgs::from_arg_matches(&matches).unwrap_or_else(|why| why.exit());
     match cli.command {
-        Command::Run(arguments) => run::run(&arguments),
-        Command::Fuzz(arguments) => fuzz::fuzz(&arguments),
-        Command::Merge(arguments) => merge::merge(&arguments),
-        Command::Measure(arguments) => measure::measure(&arguments),
-        Command::Search(arguments) => search::search_for(&arguments),
-        Command::Reach(arguments) => reach::reach(arguments),
-        Command::Sheet(arguments) => sheet::sheet(&arguments),
-        Command::New(arguments) => new::new(&arguments),
-        Command::Test(arguments) => test::test(&arguments),
-        Command::Shrink(arguments) => shrink::shrink_file(&arguments),
-        Command::Export(arguments) => export::export(&arguments),
-        Command::CheckHistory(arguments) => check_history::check_history(&arguments),
-        Command::Open(arguments) => open::open(&arguments),
-        Command::Lesson(arguments) => lesson::lesson(&arguments),
-        Command::Grade(arguments) => grade::grade(&arguments),
-        Command::Rules => rules::rules(),
-        Command::Power(arguments) => power::power(&arguments),
-        Command::Together(arguments) => together::together(&arguments),
-        Command::Completions { shell } => {
+        CliCommand::Run(arguments) => run::run(&arguments),
+        CliCommand::Fuzz(arguments) => fuzz::fuzz(&arguments),
+        CliCommand::Merge(arguments) => merge_shards::merge(&arguments),
+        CliCommand::Measure(arguments) => measure::measure(&arguments),
+        CliCommand::Search(arguments) => search::search_for(&arguments),
+        CliCommand::Reach(arguments) => reach_state::reach(arguments),
+        CliCommand::Sheet(arguments) => answer_sheet::sheet(&arguments),
+        CliCommand::New(arguments) => new_server::new(&arguments),
+        CliCommand::Test(arguments) => test_server::test(&arguments),
+        CliCommand::Shrink(arguments) => shrink::shrink_file(&arguments),
+        CliCommand::Export(arguments) => export::export(&arguments),
+        CliCommand::CheckHistory(arguments) => check_history::check_history(&arguments),
+        CliCommand::Open(arguments) => open_logs::open(&arguments),
+        CliCommand::Lesson(arguments) => lesson::lesson(&arguments),
+        CliCommand::Grade(arguments) => grade::grade(&arguments),
+        CliCommand::Rules => rules::rules(),
+        CliCommand::Power(arguments) => detection_time::print_detection_times(&arguments),
+        CliCommand::Together(arguments) => rule_pairs::search_rule_pairs(&arguments),
+        CliCommand::Completions { shell } => {
             // The generator panics if a write fails, so it gets a buffer instead of a pipe.
             let mut script = Vec::new();
-            clap_complete::generate(shell, &mut Cli::command(), "wavetank", &mut script);
-            report(&String::from_utf8_lossy(&script)).map(|()| CliOutcome::Success)
+            clap_complete::generate(shell, &mut CliArgs::command(), "wavetank", &mut script);
+            print_report(&String::from_utf8_lossy(&script)).map(|()| CliOutcome::Success)
         }
     }
 }

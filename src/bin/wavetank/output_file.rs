@@ -2,7 +2,7 @@
 
 use crate::exit::{CliError, write_error};
 use crate::interrupt;
-use crate::terminal::{StyledText, report};
+use crate::terminal::{StyledText, print_report};
 use clap::builder::{PathBufValueParser, TypedValueParser, ValueParser, ValueParserFactory};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -41,30 +41,30 @@ impl OutputFile {
 
     /// Returns the absolute path that would be written, without symbolic links. `None` if its folder does not exist.
     pub fn resolve(&self) -> Option<PathBuf> {
-        let target = std::path::absolute(led_to(self).ok()?).ok()?;
+        let target = std::path::absolute(follow_links(self).ok()?).ok()?;
         Some(target.parent()?.canonicalize().ok()?.join(target.file_name()?))
     }
 
     pub fn create(&self) -> Result<OutputWriter, CliError> {
         if self.is_stdout() {
-            let out = BufWriter::new(Out::Direct(Box::new(io::stdout())));
+            let out = BufWriter::new(WriteTarget::Direct(Box::new(io::stdout())));
             return Ok(OutputWriter { path: "standard output".into(), out });
         }
 
         // Ctrl-C must no longer exit at once, or the temporary file would stay behind.
-        interrupt::heeded();
-        let out = Out::open(self).map_err(|why| write_error(self, &why))?;
+        interrupt::enable_graceful_stop();
+        let out = WriteTarget::open(self).map_err(|why| write_error(self, &why))?;
         Ok(OutputWriter { path: self.0.clone(), out: BufWriter::new(out) })
     }
 
     /// Writes a text. On standard output, control characters are escaped.
     pub fn write_text(&self, text: &str) -> Result<(), CliError> {
-        if self.is_stdout() { report(text) } else { self.write_bytes(text.as_bytes()) }
+        if self.is_stdout() { print_report(text) } else { self.write_bytes(text.as_bytes()) }
     }
 
     pub fn write_bytes(&self, bytes: &[u8]) -> Result<(), CliError> {
         let mut writer = self.create()?;
-        writer.out.write_all(bytes).map_err(|why| writer.trouble(&why))?;
+        writer.out.write_all(bytes).map_err(|why| writer.write_error(&why))?;
         writer.finish()
     }
 }
@@ -87,50 +87,50 @@ pub fn print_beside<'a>(
 /// which replaces the old file at the end.
 pub struct OutputWriter {
     path: PathBuf,
-    out: BufWriter<Out>,
+    out: BufWriter<WriteTarget>,
 }
 
-enum Out {
+enum WriteTarget {
     /// Standard output, a device or a pipe, which can't be replaced atomically.
     Direct(Box<dyn Write>),
     /// A temporary file, and the path to rename it to.
-    Beside(NamedTempFile, PathBuf),
+    Temporary(NamedTempFile, PathBuf),
 }
 
-impl Write for Out {
+impl Write for WriteTarget {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         match self {
-            Out::Direct(out) => out.write(bytes),
-            Out::Beside(file, _) => file.write(bytes),
+            WriteTarget::Direct(out) => out.write(bytes),
+            WriteTarget::Temporary(file, _) => file.write(bytes),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
         match self {
-            Out::Direct(out) => out.flush(),
-            Out::Beside(file, _) => file.flush(),
+            WriteTarget::Direct(out) => out.flush(),
+            WriteTarget::Temporary(file, _) => file.flush(),
         }
     }
 }
 
 impl OutputWriter {
     /// Turns a failed write into an error that names this file.
-    pub fn trouble(&self, why: &io::Error) -> CliError {
+    pub fn write_error(&self, why: &io::Error) -> CliError {
         write_error(&self.path, why)
     }
 
     /// Flushes the data, and replaces the old file.
     pub fn finish(self) -> Result<(), CliError> {
         let OutputWriter { path, out } = self;
-        let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(Out::finish);
+        let written = out.into_inner().map_err(io::IntoInnerError::into_error).and_then(WriteTarget::finish);
         written.map_err(|why| write_error(&path, &why))
     }
 }
 
-impl Out {
-    fn open(path: &Path) -> io::Result<Out> {
+impl WriteTarget {
+    fn open(path: &Path) -> io::Result<WriteTarget> {
         // Replace the target of a symbolic link, not the link.
-        let target = led_to(path)?;
+        let target = follow_links(path)?;
         let old = match File::options().append(true).open(&target) {
             Ok(old) => Some(old),
             Err(why) if why.kind() == io::ErrorKind::NotFound => None,
@@ -138,9 +138,9 @@ impl Out {
         };
         let metadata = old.as_ref().map(File::metadata).transpose()?;
         if let Some(old) = old
-            && (of_a_process(&target) || !metadata.as_ref().is_some_and(fs::Metadata::is_file))
+            && (is_descriptor_path(&target) || !metadata.as_ref().is_some_and(fs::Metadata::is_file))
         {
-            return Ok(Out::Direct(Box::new(old)));
+            return Ok(WriteTarget::Direct(Box::new(old)));
         }
 
         let folder = target.parent().filter(|folder| !folder.as_os_str().is_empty());
@@ -156,13 +156,13 @@ impl Out {
         if let Some(metadata) = metadata {
             file.as_file().set_permissions(metadata.permissions())?;
         }
-        Ok(Out::Beside(file, target))
+        Ok(WriteTarget::Temporary(file, target))
     }
 
     /// Syncs the file before renaming it, so that neither a full disk nor a power loss leaves half a file.
     fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        let Out::Beside(file, target) = self else { return Ok(()) };
+        let WriteTarget::Temporary(file, target) = self else { return Ok(()) };
         file.as_file().sync_all()?;
         file.persist(target).map(drop).map_err(|why| why.error)
     }
@@ -170,7 +170,7 @@ impl Out {
 
 /// Whether a path names an open file descriptor, as the target of `/dev/stdout` does. Such a path must not be
 /// replaced.
-fn of_a_process(path: &Path) -> bool {
+fn is_descriptor_path(path: &Path) -> bool {
     ["/dev/fd", "/proc"].into_iter().any(|open| path.starts_with(open))
 }
 
@@ -178,11 +178,11 @@ fn of_a_process(path: &Path) -> bool {
 const LINKS_MAX: usize = 40;
 
 /// Follows symbolic links to their final target, which need not exist.
-fn led_to(path: &Path) -> io::Result<PathBuf> {
+fn follow_links(path: &Path) -> io::Result<PathBuf> {
     let mut here = path.to_path_buf();
     for _ in 0..LINKS_MAX {
         match fs::read_link(&here) {
-            Ok(_) if of_a_process(&here) => return Ok(here),
+            Ok(_) if is_descriptor_path(&here) => return Ok(here),
             Ok(next) => here = here.parent().map_or(next.clone(), |folder| folder.join(next)),
             Err(_) => return Ok(here),
         }

@@ -59,7 +59,7 @@ impl StyledText {
     fn write_to(&self, mut stream: impl Write) -> io::Result<()> {
         progress::suspend(|| {
             for (style, text) in &self.0 {
-                write!(stream, "{style}{}{style:#}", for_terminal(text))?;
+                write!(stream, "{style}{}{style:#}", escape_controls(text))?;
             }
             stream.flush()
         })
@@ -79,18 +79,18 @@ pub fn is_dumb() -> bool {
 }
 
 /// Prints plain text on standard output.
-pub fn report(text: &str) -> Result<(), CliError> {
+pub fn print_report(text: &str) -> Result<(), CliError> {
     StyledText::plain(text).print()
 }
 
 /// Prints an error or a warning on standard error.
-pub fn complain(message: &str) {
+pub fn print_diagnostic(message: &str) {
     StyledText::plain(format!("wavetank: {message}\n")).eprint();
 }
 
 /// Escapes control characters other than line breaks and tabs, since the text may quote a file. JSON keeps
 /// its value.
-fn for_terminal(text: &str) -> String {
+fn escape_controls(text: &str) -> String {
     let pieces = text
         .split_inclusive(['\n', '\t'])
         .map(|piece| piece.split_at(piece.trim_end_matches(['\n', '\t']).len()));

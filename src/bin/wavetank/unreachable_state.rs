@@ -1,14 +1,14 @@
 //! Explains why Raft can't reach a state that the user has typed.
 
-use crate::terminal::complain;
-use wavetank::sim::notation::{self, Objection, Pattern};
-use wavetank::timeline::Start;
+use crate::terminal::print_diagnostic;
+use wavetank::sim::notation::{self, StatePattern, UnreachableReason};
+use wavetank::timeline::StartState;
 
 /// The maximum number of reasons that are printed.
 const OBJECTIONS_MAX: usize = 5;
 
 /// Formats the reasons why a state is unreachable, one on each line.
-pub fn unreachable(objections: &[Objection]) -> String {
+pub fn format_objections(objections: &[UnreachableReason]) -> String {
     let mut text = format!("{}:", notation::unreachable());
     for objection in objections.iter().take(OBJECTIONS_MAX) {
         text.push_str("\n  - ");
@@ -22,15 +22,15 @@ pub fn unreachable(objections: &[Objection]) -> String {
 }
 
 /// Explains why a run's start state is unreachable. `None` if no reason is known.
-pub fn against_start(start: &Start) -> Option<String> {
+pub fn explain_unreachable_start(start: &StartState) -> Option<String> {
     let text = start.shorthand()?;
-    let objections = Pattern::parse(text).ok()?.objections_at_any_size();
-    (!objections.is_empty()).then(|| unreachable(&objections))
+    let objections = StatePattern::parse(text).ok()?.objections_at_any_size();
+    (!objections.is_empty()).then(|| format_objections(&objections))
 }
 
 /// Warns on standard error if a start state is unreachable. The command still uses it.
-pub fn warn(whose: &str, start: &Start) {
-    if let Some(against) = against_start(start) {
-        complain(&format!("{whose}: {against}"));
+pub fn warn_if_unreachable(whose: &str, start: &StartState) {
+    if let Some(against) = explain_unreachable_start(start) {
+        print_diagnostic(&format!("{whose}: {against}"));
     }
 }

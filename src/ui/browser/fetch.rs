@@ -7,7 +7,7 @@ use web_sys::Response;
 
 /// Fetches a text file, by its path relative to the page. An error is a message for the user.
 pub async fn text(path: &str) -> Result<String, String> {
-    fetched(path).await.map_err(|why| {
+    fetch_text(path).await.map_err(|why| {
         report_missing();
         let why =
             why.as_string().or_else(|| why.dyn_into::<js_sys::Error>().ok().map(|e| e.message().into()));
@@ -24,11 +24,11 @@ pub fn report_missing() {
 
 /// Escapes the characters of a file path that have a meaning in a URL. The browser encodes the rest.
 #[must_use]
-pub fn path(path: &str) -> String {
+pub fn escape_path(path: &str) -> String {
     path.replace('%', "%25").replace('#', "%23").replace('?', "%3F")
 }
 
-async fn fetched(path: &str) -> Result<String, JsValue> {
+async fn fetch_text(path: &str) -> Result<String, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let response: Response = JsFuture::from(window.fetch_with_str(path)).await?.dyn_into()?;
     if !response.ok() {

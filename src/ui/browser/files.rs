@@ -1,6 +1,6 @@
 //! Reads files that the user drops or picks, and offers files for download.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::import;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -8,7 +8,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, DataTransfer, File, FileList, HtmlAnchorElement, HtmlElement, Url};
 
 /// The `accept` attribute of file inputs: the types of runs, logs and client histories.
-pub const KINDS: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,.zip,application/json";
+pub const ACCEPTED_TYPES: &str = ".json,.ndjson,.edn,.log,.html,.txt,.jsonl,.gz,.zip,application/json";
 
 #[must_use]
 pub fn list(files: &FileList) -> Vec<File> {
@@ -26,55 +26,55 @@ pub fn take_chosen(event: &web_sys::Event) -> Vec<File> {
 /// Renames a file from a chosen folder to its relative path.
 #[must_use]
 pub fn with_path(file: File) -> File {
-    let path = get(&file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
+    let path = get_property(&file, "webkitRelativePath").as_string().filter(|path| !path.is_empty());
     path.and_then(|path| File::new_with_blob_sequence(&Array::of1(&file), &path).ok()).unwrap_or(file)
 }
 
 /// A property of an object. Looking it up by name keeps rare APIs out of the imports, which every visitor loads first.
-pub fn get(object: &JsValue, name: &str) -> JsValue {
+pub fn get_property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
 /// Calls a method of an object, if it has it.
-pub fn call(object: &JsValue, name: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
-    get(object, name).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
+pub fn call_method(object: &JsValue, name: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
+    get_property(object, name).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
 
 /// Calls a JavaScript method that takes success and failure callbacks, and awaits its result.
-async fn ask(object: &JsValue, name: &str) -> Option<JsValue> {
-    JsFuture::from(Promise::new(&mut |done, fail| drop(call(object, name, &done, &fail)))).await.ok()
+async fn call_async(object: &JsValue, name: &str) -> Option<JsValue> {
+    JsFuture::from(Promise::new(&mut |done, fail| drop(call_method(object, name, &done, &fail)))).await.ok()
 }
 
 /// Returns the dropped files, including those inside dropped folders. Must be called during the drop event.
 pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
     let none = JsValue::UNDEFINED;
     let plain = data.files().as_ref().map(list).unwrap_or_default();
-    let items = Array::from(&get(data, "items")).to_vec();
+    let items = Array::from(&get_property(data, "items")).to_vec();
     let mut entries: Vec<JsValue> =
-        items.iter().filter_map(|item| call(item, "webkitGetAsEntry", &none, &none)).collect();
+        items.iter().filter_map(|item| call_method(item, "webkitGetAsEntry", &none, &none)).collect();
 
     async move {
-        if !entries.iter().any(|entry| get(entry, "isDirectory").is_truthy()) {
+        if !entries.iter().any(|entry| get_property(entry, "isDirectory").is_truthy()) {
             return plain;
         }
 
         let mut files = Vec::new();
         while let Some(entry) = entries.pop() {
-            let path = get(&entry, "fullPath").as_string().unwrap_or_default();
+            let path = get_property(&entry, "fullPath").as_string().unwrap_or_default();
             if path.contains("/.") {
                 continue;
             }
 
-            let Some(reader) = call(&entry, "createReader", &none, &none) else {
+            let Some(reader) = call_method(&entry, "createReader", &none, &none) else {
                 // Name the file by its path, since different servers' logs often have the same name.
-                let file = if path.is_empty() { None } else { ask(&entry, "file").await };
+                let file = if path.is_empty() { None } else { call_async(&entry, "file").await };
                 files.extend(
                     file.and_then(|file| File::new_with_blob_sequence(&Array::of1(&file), &path[1..]).ok()),
                 );
                 continue;
             };
 
-            while let Some(batch) = ask(&reader, "readEntries")
+            while let Some(batch) = call_async(&reader, "readEntries")
                 .await
                 .map(|batch| Array::from(&batch))
                 .filter(|batch| batch.length() > 0)
@@ -90,14 +90,14 @@ pub fn dropped(data: &DataTransfer) -> impl Future<Output = Vec<File>> + use<> {
 ///
 /// # Errors
 /// When the browser can't read it.
-pub async fn bytes(file: &Blob) -> Result<Vec<u8>, Said> {
+pub async fn bytes(file: &Blob) -> Result<Vec<u8>, LocalizedText> {
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| say!("run-file-unreadable"))?;
     Ok(Uint8Array::new(&bytes).to_vec())
 }
 
 /// Reads a file of at most `bytes_max` bytes as text, in any form that [`import::text`] supports. An error is
 /// a message for the user.
-pub async fn text(file: &File, bytes_max: usize) -> Result<String, Said> {
+pub async fn text(file: &File, bytes_max: usize) -> Result<String, LocalizedText> {
     // UTF-16 can take twice as many bytes as the decoded text.
     if file.size() > 2.0 * bytes_max as f64 {
         return Err(say!("file-too-long", most = bytes_max.to_string()));
@@ -106,7 +106,7 @@ pub async fn text(file: &File, bytes_max: usize) -> Result<String, Said> {
 }
 
 /// Opens the file dialog of the input with this id.
-pub fn pick(id: &str) {
+pub fn open_picker(id: &str) {
     let field = gloo_utils::document().get_element_by_id(id);
     if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
         field.click();
@@ -125,7 +125,7 @@ pub fn blob(parts: &Array, kind: &str) -> Result<Blob, JsValue> {
 }
 
 /// Downloads a blob as a file called `name`.
-pub fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
+pub fn download_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
     let address = Url::create_object_url_with_blob(blob)?;
     let link: HtmlAnchorElement = gloo_utils::document().create_element("a")?.dyn_into()?;
     link.set_href(&address);
@@ -135,13 +135,13 @@ pub fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
 }
 
 /// Downloads JSON text as a file called `name`.
-pub fn offer(text: &str, name: &str) -> Result<(), JsValue> {
-    offer_as(&text.into(), "application/json", name)
+pub fn download_json(text: &str, name: &str) -> Result<(), JsValue> {
+    download_as(&text.into(), "application/json", name)
 }
 
 /// Downloads text or bytes of the media type `kind` as a file called `name`.
-pub fn offer_as(content: &JsValue, kind: &str, name: &str) -> Result<(), JsValue> {
-    save(&blob(&Array::of1(content), kind)?, name)
+pub fn download_as(content: &JsValue, kind: &str, name: &str) -> Result<(), JsValue> {
+    download_blob(&blob(&Array::of1(content), kind)?, name)
 }
 
 /// Returns an object URL for an SVG. The caller must revoke it.

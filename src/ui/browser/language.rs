@@ -10,7 +10,7 @@ use std::cell::Cell;
 
 /// A language that the page is translated into.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Language {
+pub struct PageLanguage {
     /// The code in `<html lang>` and in URLs. It also names the language's folder in `static/words`.
     pub code: &'static str,
     /// The label of the button that switches to this language.
@@ -18,24 +18,24 @@ pub struct Language {
 }
 
 /// All languages. `static/boot.js` has the same codes.
-pub const LANGUAGES: [Language; 2] = [ENGLISH, Language { code: "zh", name: "中文" }];
+pub const LANGUAGES: [PageLanguage; 2] = [ENGLISH, PageLanguage { code: "zh", name: "中文" }];
 
 /// The language of machine-readable output, and the one built into the judge.
-pub const ENGLISH: Language = Language { code: "en", name: "EN" };
+pub const ENGLISH: PageLanguage = PageLanguage { code: "en", name: "EN" };
 
 thread_local! {
-    static SPOKEN: Cell<&'static Language> = const { Cell::new(&ENGLISH) };
+    static CURRENT: Cell<&'static PageLanguage> = const { Cell::new(&ENGLISH) };
 }
 
-impl Language {
+impl PageLanguage {
     #[must_use]
-    pub fn named(code: &str) -> Option<&'static Language> {
+    pub fn from_code(code: &str) -> Option<&'static PageLanguage> {
         LANGUAGES.iter().find(|language| language.code == code)
     }
 
     #[must_use]
-    pub fn spoken() -> &'static Language {
-        SPOKEN.get()
+    pub fn current() -> &'static PageLanguage {
+        CURRENT.get()
     }
 
     /// The name of the `<meta>` element that holds the URL of this language's catalogue.
@@ -46,29 +46,29 @@ impl Language {
 
     /// Returns the next language, wrapping around.
     #[must_use]
-    pub fn next(&self) -> &'static Language {
+    pub fn next(&self) -> &'static PageLanguage {
         let at = LANGUAGES.iter().position(|language| language == self).unwrap_or_default();
         &LANGUAGES[(at + 1) % LANGUAGES.len()]
     }
 }
 
 /// Activates the language that `static/boot.js` has chosen and `loader.js` has fetched.
-pub fn begin() {
+pub fn init() {
     let code = gloo_utils::document_element().get_attribute("lang").unwrap_or_default();
-    let catalogue = files::get(&js_sys::global(), "wavetankWords").as_string().unwrap_or_default();
-    apply(Language::named(&code).unwrap_or(&ENGLISH), &catalogue);
+    let catalogue = files::get_property(&js_sys::global(), "wavetankWords").as_string().unwrap_or_default();
+    apply(PageLanguage::from_code(&code).unwrap_or(&ENGLISH), &catalogue);
 }
 
 /// Fetches a language's catalogue and switches to it. On an error, the language stays as it is.
-pub async fn speak(language: &'static Language) -> Result<(), String> {
+pub async fn switch_to(language: &'static PageLanguage) -> Result<(), String> {
     let catalogue = fetch::text(&dom::read_meta(&language.meta_name()).unwrap_or_default()).await;
     apply(language, &catalogue.map_err(|why| say!("page-no-language", language = language.name, why))?);
     Ok(())
 }
 
-fn apply(language: &'static Language, catalogue: &str) {
-    i18n::speak(catalogue);
-    SPOKEN.set(language);
+fn apply(language: &'static PageLanguage, catalogue: &str) {
+    i18n::set_catalogue(catalogue);
+    CURRENT.set(language);
     dom::set_attribute(&gloo_utils::document_element(), "lang", language.code);
     // A course keeps its own title.
     if dom::read_meta("course-title").is_none() {
@@ -79,5 +79,5 @@ fn apply(language: &'static Language, catalogue: &str) {
 /// Returns the current catalogue for a program with English built in, so the result is empty for English.
 #[must_use]
 pub fn copy_translation() -> String {
-    if *Language::spoken() == ENGLISH { String::new() } else { i18n::spoken() }
+    if *PageLanguage::current() == ENGLISH { String::new() } else { i18n::current_catalogue() }
 }

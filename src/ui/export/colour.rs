@@ -2,26 +2,26 @@
 
 /// An sRGB colour with opacity.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Colour {
+pub struct HexColour {
     /// The colour as `#rrggbb`.
     pub hex: String,
     /// The opacity, from 0 to 1.
     pub alpha: f64,
 }
 
-impl Colour {
+impl HexColour {
     /// Creates a colour from components between 0 and 1.
-    fn of([red, green, blue]: [f64; 3], alpha: f64) -> Colour {
+    fn of([red, green, blue]: [f64; 3], alpha: f64) -> HexColour {
         let byte = |value: f64| (value * 255.0).round().clamp(0.0, 255.0) as u8;
         let hex = format!("#{:02x}{:02x}{:02x}", byte(red), byte(green), byte(blue));
-        Colour { hex, alpha: alpha.clamp(0.0, 1.0) }
+        HexColour { hex, alpha: alpha.clamp(0.0, 1.0) }
     }
 }
 
 /// Parses a computed CSS colour: `rgb(1, 2, 3)`, `rgba(1, 2, 3, 0.5)`, `oklab(0.5 0.1 -0.1 / 0.5)` or
 /// `color(srgb 0.1 0.2 0.3)`. Returns `None` for `none` and for other notations.
 #[must_use]
-pub fn parse(text: &str) -> Option<Colour> {
+pub fn parse(text: &str) -> Option<HexColour> {
     let (notation, inside) = text.trim().strip_suffix(')')?.split_once('(')?;
     let inside = inside.strip_prefix("srgb ").unwrap_or(inside);
     let parts: Option<Vec<f64>> =
@@ -31,9 +31,9 @@ pub fn parse(text: &str) -> Option<Colour> {
     let alpha = rest.first().copied().unwrap_or(1.0);
 
     match notation {
-        "rgb" | "rgba" => Some(Colour::of(three.map(|part| part / 255.0), alpha)),
-        "color" => Some(Colour::of(three, alpha)),
-        "oklab" => Some(Colour::of(of_oklab(three), alpha)),
+        "rgb" | "rgba" => Some(HexColour::of(three.map(|part| part / 255.0), alpha)),
+        "color" => Some(HexColour::of(three, alpha)),
+        "oklab" => Some(HexColour::of(of_oklab(three), alpha)),
         _ => None,
     }
 }
@@ -79,7 +79,11 @@ mod tests {
             ("none", None),
         ];
         for (text, colour) in table {
-            assert_eq!(parse(text), colour.map(|(hex, alpha)| Colour { hex: hex.into(), alpha }), "{text}");
+            assert_eq!(
+                parse(text),
+                colour.map(|(hex, alpha)| HexColour { hex: hex.into(), alpha }),
+                "{text}"
+            );
         }
     }
 }

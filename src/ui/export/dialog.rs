@@ -1,23 +1,23 @@
 //! The export dialog: settings, a preview, and buttons to save or copy the result.
 
-use super::choice::{self, Choice, What};
-use super::fields::Fields;
+use super::form_fields::ExportFields;
 use super::handout::Handout;
-use super::logs::LogsPicture;
-use super::picture::Picture;
-use super::writing::{self, Desk};
-use super::{file, made, picture, recording};
+use super::logs_picture::LogsPicture;
+use super::settings::{self, ExportSettings, ExportSubject};
+use super::standalone_svg::StandaloneSvg;
+use super::worker_job::{self, ExportJobSlot};
+use super::{create_blob, picture, png_and_clipboard, recording};
 use crate::i18n::{self, say};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::{clone, use_svg_url};
-use crate::ui::picture::geometry::{Room, StageLayout};
+use crate::ui::picture::cluster_view::ClusterPanel;
+use crate::ui::picture::geometry::{ClusterLayout, PixelSize};
 use crate::ui::picture::logs;
-use crate::ui::picture::stage::Stage;
-use crate::ui::pieces::dialog::{page_dialog, use_still};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_store, use_tank, use_view};
-use crate::ui::state::page_state::Open;
-use crate::ui::state::tank::Tank;
+use crate::ui::state::hooks::{use_page, use_run_store, use_store, use_view};
+use crate::ui::state::page_state::DialogKind;
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::dialog::{page_dialog, use_paused};
+use crate::ui::widgets::localized_html::IntoHtml;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -35,14 +35,14 @@ const SETTLED_MS: u32 = 60;
 #[component]
 pub fn ExportDialog() -> Html {
     let page = use_page();
-    page_dialog(&page, Open::Export, say!("export-title"), html! { <Forms /> })
+    page_dialog(&page, DialogKind::Export, say!("export-title"), html! { <ExportTabs /> })
 }
 
 /// Switches between exporting a file and printing a handout.
 #[component]
-fn Forms() -> Html {
+fn ExportTabs() -> Html {
     let on_paper = use_state(|| false);
-    let way = |paper: bool, label: i18n::Said| {
+    let way = |paper: bool, label: i18n::LocalizedText| {
         let on_paper = on_paper.clone();
         let name = if paper { "handout" } else { "export-file" };
         let pressed = (*on_paper == paper).to_string();
@@ -61,49 +61,49 @@ fn Forms() -> Html {
 
 /// The status of the latest export.
 #[derive(Clone, Debug, PartialEq)]
-enum Said {
-    Nothing,
+enum ExportStatus {
+    Idle,
     /// The export is running, and has reached this simulated time in microseconds.
     Busy(u64),
     Done(String),
-    Trouble(String),
+    Failed(String),
 }
 
 /// The size of the cluster in an exported picture, independent of the window's.
-const STAGE: Room = Room { width: 720.0, height: 560.0 };
+const STAGE: PixelSize = PixelSize { width: 720.0, height: 560.0 };
 
 #[component]
 fn ExportForm() -> Html {
-    let tank = use_tank();
-    let store = use_store(tank.store::<Choice>());
+    let run_store = use_run_store();
+    let store = use_store(run_store.store::<ExportSettings>());
     let choice = store.read().clone();
-    let said = use_state(|| Said::Nothing);
+    let said = use_state(|| ExportStatus::Idle);
     let desk = use_mut_ref(|| None);
     let room = use_node_ref();
-    use_still(&tank);
+    use_paused(&run_store);
     // Cancel a running export when the dialog closes.
-    use_effect_with((), clone!([desk], |()| move || writing::cancel(&desk)));
+    use_effect_with((), clone!([desk], |()| move || worker_job::cancel(&desk)));
 
-    let last = use_view(|tank| logs::source::extent(tank).last);
-    let ((first, end), columns_note) = choice::columns(choice.columns, *last);
-    let shown = use_picture(&tank, &choice, &room);
+    let last = use_view(|run_store| logs::source::extent(run_store).last);
+    let ((first, end), columns_note) = settings::columns(choice.columns, *last);
+    let shown = use_picture(&run_store, &choice, &room);
     let preview = shown.as_ref().and_then(|shown| shown.as_ref().ok());
     let src = use_svg_url(preview.map(|picture| picture.svg.clone()));
-    use_effect_with(choice.clone(), clone!([said], move |_| said.set(Said::Nothing)));
+    use_effect_with(choice.clone(), clone!([said], move |_| said.set(ExportStatus::Idle)));
 
     let export = |to_clipboard: bool| {
-        clone!([tank, choice, desk, said, room], move |_: MouseEvent| {
-            export(&tank, &choice, room.cast(), &desk, &said, to_clipboard);
+        clone!([run_store, choice, desk, said, room], move |_: MouseEvent| {
+            export(&run_store, &choice, room.cast(), &desk, &said, to_clipboard);
         })
     };
-    let cancel = clone!([desk], move |_: MouseEvent| writing::cancel(&desk));
-    let busy = matches!(*said, Said::Busy(_));
-    let end_us = recording(&tank, &choice).end.at_us;
-    let follows = use_view(|tank| tank.look(|timeline| !timeline.is_at_end()));
+    let cancel = clone!([desk], move |_: MouseEvent| worker_job::cancel(&desk));
+    let busy = matches!(*said, ExportStatus::Busy(_));
+    let end_us = recording(&run_store, &choice).end.at_us;
+    let follows = use_view(|run_store| run_store.with_timeline(|timeline| !timeline.is_at_end()));
 
     html! {
         <div class="export">
-            <Fields tank={tank.clone()} choice={choice.clone()} last={*last} follows={*follows} size={preview.map(|it| (it.width, it.height))} />
+            <ExportFields run_store={run_store.clone()} choice={choice.clone()} last={*last} follows={*follows} size={preview.map(|it| (it.width, it.height))} />
             if choice.what.is_picture() {
                 <div class="export-preview">
                     <img {src} alt={say!("export-preview", what = choice.what.name()).to_string()} />
@@ -112,19 +112,19 @@ fn ExportForm() -> Html {
                 </div>
             }
             <div class="export-room" aria-hidden="true" ref={room.clone()}>
-                if choice.what.has_stage() { <Stage layout={StageLayout::ring(STAGE)} detailed=true /> }
+                if choice.what.has_stage() { <ClusterPanel layout={ClusterLayout::ring(STAGE)} detailed=true /> }
                 if choice.what.has_logs() { <LogsPicture {first} last={end} /> }
             </div>
             <div class="export-end">
                 <p role="status" class="export-said">
                     { match &*said {
-                        Said::Nothing => html! { <span class="faint">{ say!("export-paused").into_html() }</span> },
-                        Said::Busy(_) => html! { say!("export-writing") },
-                        Said::Done(text) => html! { text },
-                        Said::Trouble(text) => html! { <span class="trouble">{ text }</span> },
+                        ExportStatus::Idle => html! { <span class="faint">{ say!("export-paused").into_html() }</span> },
+                        ExportStatus::Busy(_) => html! { say!("export-writing") },
+                        ExportStatus::Done(text) => html! { text },
+                        ExportStatus::Failed(text) => html! { <span class="trouble">{ text }</span> },
                     } }
                 </p>
-                if let Said::Busy(at_us) = *said {
+                if let ExportStatus::Busy(at_us) = *said {
                     <progress max={end_us.to_string()} value={at_us.to_string()} aria-label={say!("export-progress").to_string()}></progress>
                 }
                 <div class="group">
@@ -140,19 +140,19 @@ fn ExportForm() -> Html {
 /// Returns the preview picture, and redraws it shortly after the settings or the run change.
 #[hook]
 fn use_picture(
-    tank: &Tank,
-    choice: &Choice,
+    run_store: &RunStore,
+    choice: &ExportSettings,
     room: &NodeRef,
-) -> UseStateHandle<Option<Result<Picture, String>>> {
+) -> UseStateHandle<Option<Result<StandaloneSvg, String>>> {
     let shown = use_state(|| None);
-    let revision = use_view(Tank::revision);
-    let tank = tank.clone();
+    let revision = use_view(RunStore::revision);
+    let run_store = run_store.clone();
     let room = room.clone();
     let setter = shown.setter();
     use_effect_with((choice.clone(), *revision), move |(choice, _)| {
         let choice = choice.clone();
         let making = Timeout::new(SETTLED_MS, move || {
-            let made = choice.what.is_picture().then(|| picture(&tank, &choice, room.cast::<Element>()));
+            let made = choice.what.is_picture().then(|| picture(&run_store, &choice, room.cast::<Element>()));
             setter.set(made);
         });
         move || drop(making)
@@ -162,30 +162,30 @@ fn use_picture(
 
 /// Creates the export, and saves it as a file or copies it to the clipboard.
 fn export(
-    tank: &Tank,
-    choice: &Choice,
+    run_store: &RunStore,
+    choice: &ExportSettings,
     room: Option<Element>,
-    desk: &Desk,
-    said: &UseStateHandle<Said>,
+    desk: &ExportJobSlot,
+    said: &UseStateHandle<ExportStatus>,
     to_clipboard: bool,
 ) {
-    said.set(Said::Busy(0));
-    let progress = Callback::from(clone!([said], move |at_us| said.set(Said::Busy(at_us))));
+    said.set(ExportStatus::Busy(0));
+    let progress = Callback::from(clone!([said], move |at_us| said.set(ExportStatus::Busy(at_us))));
     let (end, kind) = file_of(choice);
     let kind = if to_clipboard && kind != "image/png" { "text/plain" } else { kind };
-    let run = recording(tank, choice);
-    let name = choice::file_name(run.setup.seed, run.end.at_us, &end);
-    let made = made(tank.clone(), choice.clone(), room, kind, Rc::clone(desk), progress);
+    let run = recording(run_store, choice);
+    let name = settings::file_name(run.setup.seed, run.end.at_us, &end);
+    let made = create_blob(run_store.clone(), choice.clone(), room, kind, Rc::clone(desk), progress);
 
     let said = said.clone();
     if !to_clipboard {
         return spawn_local(async move {
-            let saved = made
-                .await
-                .and_then(|blob| files::save(&blob, &name).map_err(|_| say!("run-not-saved").into()));
-            said.set(
-                saved.map_or_else(Said::Trouble, |()| Said::Done(say!("export-saved", file = name).into())),
-            );
+            let saved = made.await.and_then(|blob| {
+                files::download_blob(&blob, &name).map_err(|_| say!("run-not-saved").into())
+            });
+            said.set(saved.map_or_else(ExportStatus::Failed, |()| {
+                ExportStatus::Done(say!("export-saved", file = name).into())
+            }));
         });
     }
 
@@ -206,21 +206,23 @@ fn export(
     });
 
     spawn_local(async move {
-        said.set(match file::copy(kind, &promise).await {
-            Ok(()) => Said::Done(say!("export-copied").into()),
-            Err(_) => Said::Trouble(trouble.take().unwrap_or_else(|| say!("export-no-clipboard").into())),
+        said.set(match png_and_clipboard::copy(kind, &promise).await {
+            Ok(()) => ExportStatus::Done(say!("export-copied").into()),
+            Err(_) => {
+                ExportStatus::Failed(trouble.take().unwrap_or_else(|| say!("export-no-clipboard").into()))
+            }
         });
     });
 }
 
 /// Returns the file name suffix and the media type of the export.
-fn file_of(choice: &Choice) -> (String, &'static str) {
+fn file_of(choice: &ExportSettings) -> (String, &'static str) {
     match (choice.what, choice.form) {
-        (What::Told(text), _) => {
+        (ExportSubject::Text(text), _) => {
             let (_, end, kind) = text.file();
             (end.to_owned(), kind)
         }
-        (What::Recording, _) => ("recording.json".into(), "application/json"),
-        (picture, form) => (choice::picture_end(picture, form), form.kind()),
+        (ExportSubject::Recording, _) => ("recording.json".into(), "application/json"),
+        (picture, form) => (settings::picture_suffix(picture, form), form.media_type()),
     }
 }

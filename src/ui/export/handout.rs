@@ -1,22 +1,22 @@
 //! A printable exercise made from a run: the initial logs, the space-time diagram, blank logs to fill in, and
 //! an answer key on its own page.
 
-mod givens;
+mod exercise_text;
 
-use crate::i18n::{Arg, Said, say};
-use crate::layout::diagram::{Diagram, Sheet, svg, svg_size};
+use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::layout::diagram::{DiagramViewport, SpaceTimeDiagram, svg, svg_size};
 use crate::sim::{Event, Server};
-use crate::timeline::{Recording, Run, Stamp};
+use crate::timeline::{Recording, Run, RunTimestamp};
 use crate::ui::browser::hooks::{clone, use_svg_url};
+use crate::ui::labels::command_text;
 use crate::ui::picture::role_key;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::dialog::use_still;
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::markup::{around, list, on_paper};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::state::tank::Tank;
-use crate::ui::words::command_text;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::dialog::use_paused;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::markup::{around, list, print_only};
 use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
@@ -36,9 +36,9 @@ const COLUMNS_LEAST: u64 = 6;
 
 /// A server's row in a table of logs.
 #[derive(Clone, Debug, PartialEq)]
-struct Row {
+struct HandoutLogRow {
     server: String,
-    role: Said,
+    role: LocalizedText,
     term: u64,
     commit: u64,
     /// The index of the first of `entries`, which are pairs of term and command.
@@ -48,7 +48,7 @@ struct Row {
 
 /// The contents of a handout.
 #[derive(Clone, Debug, PartialEq)]
-struct Paper {
+struct HandoutContent {
     /// The start of the excerpt: in milliseconds, or in manual mode as a number of actions. `to` has the same
     /// unit.
     from: u64,
@@ -60,16 +60,16 @@ struct Paper {
     steps: Vec<String>,
     diagram: String,
     size: (f64, f64),
-    before: Vec<Row>,
-    after: Vec<Row>,
+    before: Vec<HandoutLogRow>,
+    after: Vec<HandoutLogRow>,
     columns: (u64, u64),
 }
 
-impl Row {
-    fn of(server: &Server) -> Row {
+impl HandoutLogRow {
+    fn of(server: &Server) -> HandoutLogRow {
         let log = server.node.log();
         let role = if server.up { role_key(server.node.role().name()) } else { "crashed" };
-        Row {
+        HandoutLogRow {
             server: server.node.id().to_string(),
             role: say!("stage-role", role),
             term: server.node.term().0,
@@ -79,8 +79,8 @@ impl Row {
         }
     }
 
-    fn all(run: &Run) -> Vec<Row> {
-        run.world().servers().iter().filter(|server| !server.retired).map(Row::of).collect()
+    fn all(run: &Run) -> Vec<HandoutLogRow> {
+        run.world().servers().iter().filter(|server| !server.retired).map(HandoutLogRow::of).collect()
     }
 
     fn last(&self) -> u64 {
@@ -89,7 +89,7 @@ impl Row {
 }
 
 /// The part of the run that a handout covers. It ends at the current moment.
-struct Stretch {
+struct HandoutRunExcerpt {
     before: Option<Run>,
     events: Vec<Arc<Event>>,
     from: u64,
@@ -97,87 +97,114 @@ struct Stretch {
     times_us: Option<(u64, u64)>,
 }
 
-impl Stretch {
+impl HandoutRunExcerpt {
     /// Starts the excerpt at `from_ms`. By default it covers the last [`EVENTS`] events.
-    fn timed(tank: &Tank, from_ms: Option<u64>) -> Stretch {
-        let (now, to_us) = tank.with(|run| (run.world().events(), run.world().now_us()));
-        let known =
-            tank.look(|timeline| timeline.trace(now.saturating_sub(EVENTS_MAX as u64), now, EVENTS_MAX));
+    fn timed(run_store: &RunStore, from_ms: Option<u64>) -> HandoutRunExcerpt {
+        let (now, to_us) = run_store.with_run(|run| (run.world().events(), run.world().now_us()));
+        let known = run_store
+            .with_timeline(|timeline| timeline.trace(now.saturating_sub(EVENTS_MAX as u64), now, EVENTS_MAX));
         let earliest_us = known.first().filter(|event| event.id.0 > 0).map_or(0, |event| event.at_us + 1);
         let usual_us =
             known.get(known.len().saturating_sub(EVENTS as usize)).map_or(to_us, |event| event.at_us);
         let from_us = from_ms.map_or(usual_us, |ms| ms.saturating_mul(1000)).max(earliest_us).min(to_us);
 
         // Take the state before anything happens at `from_us`, including actions.
-        let before = tank.with(|run| {
+        let before = run_store.with_run(|run| {
             let actions = run.actions().partition_point(|done| done.when.at_us < from_us);
-            after_actions(run, actions, Stamp { at_us: from_us, k: 0 })
+            after_actions(run, actions, RunTimestamp { at_us: from_us, k: 0 })
         });
         let events = known[known.partition_point(|event| event.at_us < from_us)..].to_vec();
-        Stretch { before, events, from: from_us / 1000, to: to_us / 1000, times_us: Some((from_us, to_us)) }
+        HandoutRunExcerpt {
+            before,
+            events,
+            from: from_us / 1000,
+            to: to_us / 1000,
+            times_us: Some((from_us, to_us)),
+        }
     }
 
     /// Starts the excerpt after `from` actions. By default it covers a walkthrough's current step, or else
     /// the last [`ACTIONS`] actions.
-    fn manual(tank: &Tank, from: Option<u64>) -> Stretch {
-        let (now, all) = tank.with(|run| (run.world().events(), run.actions().len()));
-        let since = |event: u64| tank.look(|timeline| timeline.trace(event, now, EVENTS_MAX));
-        let step = tank.playback().and_then(|shown| Some(shown.marks.get(shown.done.checked_sub(2)?)?.until));
-        let last = step
-            .map_or(ACTIONS, |event| since(event).iter().filter(|event| givens::is_action(event)).count());
+    fn manual(run_store: &RunStore, from: Option<u64>) -> HandoutRunExcerpt {
+        let (now, all) = run_store.with_run(|run| (run.world().events(), run.actions().len()));
+        let since = |event: u64| run_store.with_timeline(|timeline| timeline.trace(event, now, EVENTS_MAX));
+        let step = run_store
+            .walkthrough()
+            .and_then(|shown| Some(shown.steps.get(shown.done.checked_sub(2)?)?.until));
+        let last = step.map_or(ACTIONS, |event| {
+            since(event).iter().filter(|event| exercise_text::is_action(event)).count()
+        });
         let from = from.map_or(all.saturating_sub(last), |from| from.min(all as u64) as usize);
         let from = from.max(all.saturating_sub(ACTIONS_MAX));
 
-        let before = tank.with(|run| {
+        let before = run_store.with_run(|run| {
             after_actions(run, from, run.actions().get(from).map_or(run.stamp(), |next| next.when))
         });
         let events = since(before.as_ref().map_or(now, |run| run.world().events()));
-        Stretch { before, events, from: from as u64, to: all as u64, times_us: None }
+        HandoutRunExcerpt { before, events, from: from as u64, to: all as u64, times_us: None }
     }
 }
 
 /// Replays a run up to `end`, with only its first `count` actions.
-fn after_actions(run: &Run, count: usize, end: Stamp) -> Option<Run> {
+fn after_actions(run: &Run, count: usize, end: RunTimestamp) -> Option<Run> {
     let mut recording = Recording { end, ..run.recording() };
     recording.actions.truncate(count);
     Run::replay(&recording).ok()
 }
 
-impl Paper {
-    fn of(tank: &Tank, from: Option<u64>) -> Paper {
-        let is_manual = tank.with(|run| run.world().is_manual());
-        let Stretch { before, events, from, to, times_us } =
-            if is_manual { Stretch::manual(tank, from) } else { Stretch::timed(tank, from) };
-        let (servers, after) = tank.with(|run| (run.world().servers().len() as u8, Row::all(run)));
-        let steps = givens::steps(&events, is_manual);
+impl HandoutContent {
+    fn of(run_store: &RunStore, from: Option<u64>) -> HandoutContent {
+        let is_manual = run_store.with_run(|run| run.world().is_manual());
+        let HandoutRunExcerpt { before, events, from, to, times_us } = if is_manual {
+            HandoutRunExcerpt::manual(run_store, from)
+        } else {
+            HandoutRunExcerpt::timed(run_store, from)
+        };
+        let (servers, after) =
+            run_store.with_run(|run| (run.world().servers().len() as u8, HandoutLogRow::all(run)));
+        let steps = exercise_text::steps(&events, is_manual);
 
-        let diagram =
-            if is_manual { Diagram::by_steps(&events, servers) } else { Diagram::new(events, servers) };
+        let diagram = if is_manual {
+            SpaceTimeDiagram::by_steps(&events, servers)
+        } else {
+            SpaceTimeDiagram::new(events, servers)
+        };
         let height = ROW * (diagram.rows().len() as f64 + 1.0);
-        let sheet = Sheet::new(Rc::new(diagram), WIDTH, height, !is_manual);
+        let sheet = DiagramViewport::new(Rc::new(diagram), WIDTH, height, !is_manual);
 
-        let givens = before.as_ref().map(givens::state).unwrap_or_default();
-        let before = before.as_ref().map(Row::all).unwrap_or_default();
-        let last = before.iter().chain(&after).map(Row::last).max().unwrap_or_default();
+        let givens = before.as_ref().map(exercise_text::state).unwrap_or_default();
+        let before = before.as_ref().map(HandoutLogRow::all).unwrap_or_default();
+        let last = before.iter().chain(&after).map(HandoutLogRow::last).max().unwrap_or_default();
         let last = (last + 2).max(COLUMNS_LEAST);
         // In manual mode logs are short, and any entry may matter.
         let first = if is_manual { 1 } else { (last + 1).saturating_sub(COLUMNS_MAX).max(1) };
 
         let size = svg_size(&sheet);
         let diagram = svg(&sheet, None, None);
-        Paper { from, to, times_us, givens, steps, size, diagram, before, after, columns: (first, last) }
+        HandoutContent {
+            from,
+            to,
+            times_us,
+            givens,
+            steps,
+            size,
+            diagram,
+            before,
+            after,
+            columns: (first, last),
+        }
     }
 }
 
 /// The handout's settings, its preview and the print button.
 #[component]
 pub fn Handout() -> Html {
-    let tank = use_tank();
-    use_still(&tank);
+    let run_store = use_run_store();
+    use_paused(&run_store);
     let from = use_state(|| None::<u64>);
     let title = use_state(String::new);
-    let revision = use_view(Tank::revision);
-    let paper = use_memo((*from, *revision), |(from, _)| Paper::of(&tank, *from));
+    let revision = use_view(RunStore::revision);
+    let paper = use_memo((*from, *revision), |(from, _)| HandoutContent::of(&run_store, *from));
     let picture = AttrValue::from(use_svg_url(Some(paper.diagram.clone())).unwrap_or_default());
 
     let on_from = clone!([from], move |event: web_sys::Event| from.set(value_of(&event).trim().parse().ok()));
@@ -199,15 +226,15 @@ pub fn Handout() -> Html {
             </div>
             <div class="handout-preview" tabindex="0" role="group" aria-label={say!("handout-preview").to_string()}>{ pages.clone() }</div>
             <div class="export-end">{ button("handout-print", say!("handout-print"), "primary", print) }</div>
-            { on_paper(pages) }
+            { print_only(pages) }
         </div>
     }
 }
 
 /// Draws the exercise page and the answer key.
-fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
+fn pages(paper: &HandoutContent, title: &str, picture: &AttrValue) -> Html {
     let title = if title.trim().is_empty() { say!("handout-title").into() } else { title.to_owned() };
-    let at = |us: u64| say!("handout-at", time = Arg::Moment(us));
+    let at = |us: u64| say!("handout-at", time = TextArgument::Moment(us));
     let (from, to) = match paper.times_us {
         Some((from_us, to_us)) => (at(from_us), at(to_us)),
         None => (say!("handout-at-start"), say!("handout-at-end")),
@@ -239,8 +266,8 @@ fn pages(paper: &Paper, title: &str, picture: &AttrValue) -> Html {
 }
 
 /// Logs as a table, filled in or blank.
-fn table(rows: &[Row], (first, last): (u64, u64), filled: bool) -> Html {
-    let cell = |row: &Row, index: u64| {
+fn table(rows: &[HandoutLogRow], (first, last): (u64, u64), filled: bool) -> Html {
+    let cell = |row: &HandoutLogRow, index: u64| {
         let place = index.checked_sub(row.first).and_then(|place| usize::try_from(place).ok());
         let entry = place.and_then(|place| row.entries.get(place)).filter(|_| filled);
         let committed = entry.is_some() && index <= row.commit;

@@ -4,37 +4,37 @@
 //! drawing and one palette. **Text comes from a replay** in the worker, so a long run does not block the
 //! page.
 
-mod choice;
 mod colour;
 mod dialog;
-mod fields;
-pub(super) mod file;
+mod form_fields;
 mod handout;
-mod logs;
-pub mod picture;
-pub mod plain;
-mod writing;
+mod logs_picture;
+pub(super) mod png_and_clipboard;
+mod settings;
+pub mod standalone_svg;
+pub mod svg_helpers;
+mod worker_job;
 
 pub use dialog::ExportDialog;
 
 use crate::export;
-use crate::i18n::{Arg, all, say};
+use crate::i18n::{TextArgument, all, say};
 use crate::timeline::Recording;
 use crate::ui::browser::files;
+use crate::ui::jobs::run_export::ExportRequest;
 use crate::ui::picture::diagram;
-use crate::ui::state::tank::Tank;
-use crate::ui::work::write::Order;
-use choice::{Choice, Colours, Form, What};
-use picture::{Look, Picture};
+use crate::ui::state::run_store::RunStore;
+use settings::{ExportColourScheme, ExportSettings, ExportSubject, ImageFormat};
+use standalone_svg::{PictureOptions, StandaloneSvg};
 use web_sys::{Blob, Element};
-use writing::Desk;
+use worker_job::ExportJobSlot;
 use yew::Callback;
 
 /// Returns a picture's caption: the time, the seed, the number of servers and any disabled rules.
-fn facts(tank: &Tank) -> String {
-    tank.with(|run| {
+fn run_caption(run_store: &RunStore) -> String {
+    run_store.with_run(|run| {
         let world = run.world();
-        let time = Arg::Moment(tank.view_us() as u64);
+        let time = TextArgument::Moment(run_store.view_us() as u64);
         let seed = world.setup().seed.to_string();
         let servers = world.servers().len();
         let mut off = world.rules().off().map(crate::raft::Rule::name).peekable();
@@ -46,62 +46,77 @@ fn facts(tank: &Tank) -> String {
 }
 
 /// Builds the chosen picture from its rendering in the hidden element `room`.
-fn picture(tank: &Tank, choice: &Choice, room: Option<Element>) -> Result<Picture, String> {
-    if choice.what == What::Diagram {
+fn picture(
+    run_store: &RunStore,
+    choice: &ExportSettings,
+    room: Option<Element>,
+) -> Result<StandaloneSvg, String> {
+    if choice.what == ExportSubject::Diagram {
         // The page draws the diagram on a canvas, so there is no SVG to copy.
-        let made = diagram::exported(tank).map(|(svg, width, height)| Picture { svg, width, height });
+        let made =
+            diagram::export_svg(run_store).map(|(svg, width, height)| StandaloneSvg { svg, width, height });
         return made.ok_or_else(|| say!("export-no-diagram").into());
     }
 
-    let look = Look {
+    let look = PictureOptions {
         scheme: match choice.colours {
-            Colours::Screen => None,
-            Colours::Light => Some("light"),
-            Colours::Dark => Some("dark"),
+            ExportColourScheme::Screen => None,
+            ExportColourScheme::Light => Some("light"),
+            ExportColourScheme::Dark => Some("dark"),
         },
         transparent: choice.transparent,
         title: choice.title.trim().to_owned(),
-        facts: if choice.facts { facts(tank) } else { String::new() },
+        facts: if choice.facts { run_caption(run_store) } else { String::new() },
     };
 
     let find = |name| room.as_ref()?.query_selector(name).ok()?;
     let names =
         [choice.what.has_stage().then_some("svg.stage"), choice.what.has_logs().then_some(".log-grid")];
     let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();
-    sources.and_then(|sources| picture::of(&sources, &look).ok()).ok_or_else(file::no_picture)
+    sources
+        .and_then(|sources| standalone_svg::of(&sources, &look).ok())
+        .ok_or_else(png_and_clipboard::picture_failed_message)
 }
 
 /// Returns the recording to export: up to the current moment, or the whole run.
-fn recording(tank: &Tank, choice: &Choice) -> Recording {
-    if choice.whole && !choice.what.is_picture() { tank.whole_recording() } else { tank.recording() }
+fn recording(run_store: &RunStore, choice: &ExportSettings) -> Recording {
+    if choice.whole && !choice.what.is_picture() {
+        run_store.whole_recording()
+    } else {
+        run_store.recording()
+    }
 }
 
 /// Creates the chosen export as a blob with the media type `kind`.
-async fn made(
-    tank: Tank,
-    choice: Choice,
+async fn create_blob(
+    run_store: RunStore,
+    choice: ExportSettings,
     room: Option<Element>,
     kind: &'static str,
-    desk: Desk,
+    desk: ExportJobSlot,
     progress: Callback<u64>,
 ) -> Result<Blob, String> {
-    let text = |text: &str| files::blob(&js_sys::Array::of1(&text.into()), kind).map_err(|_| file::no_room());
+    let text = |text: &str| {
+        files::blob(&js_sys::Array::of1(&text.into()), kind)
+            .map_err(|_| png_and_clipboard::out_of_memory_message())
+    };
     let form = match choice.what {
-        What::Recording => return text(&recording(&tank, &choice).to_json()),
-        What::Stage | What::Logs | What::StageAndLogs | What::Diagram => {
-            let picture = picture(&tank, &choice, room)?;
+        ExportSubject::Recording => return text(&recording(&run_store, &choice).to_json()),
+        ExportSubject::Stage | ExportSubject::Logs | ExportSubject::StageAndLogs | ExportSubject::Diagram => {
+            let picture = picture(&run_store, &choice, room)?;
             return match choice.form {
-                Form::Svg => text(&picture.svg),
-                Form::Png(scale) => file::png(picture, scale).await,
+                ImageFormat::Svg => text(&picture.svg),
+                ImageFormat::Png(scale) => png_and_clipboard::png(picture, scale).await,
             };
         }
-        What::Told(export::Form::Words(_)) if choice.filtered => {
-            export::Form::Words(crate::ui::panels::feed::filter(&tank))
+        ExportSubject::Text(export::ExportFormat::Words(_)) if choice.filtered => {
+            export::ExportFormat::Words(crate::ui::panels::event_feed::filter(&run_store))
         }
-        What::Told(form) => form,
+        ExportSubject::Text(form) => form,
     };
 
-    let order = Order { recording: recording(&tank, &choice), form };
-    let blob = wasm_bindgen_futures::JsFuture::from(writing::write(order, kind, &desk, progress)).await;
-    blob.map(Into::into).map_err(|why| why.as_string().unwrap_or_else(file::no_picture))
+    let order = ExportRequest { recording: recording(&run_store, &choice), form };
+    let blob = wasm_bindgen_futures::JsFuture::from(worker_job::write(order, kind, &desk, progress)).await;
+    blob.map(Into::into)
+        .map_err(|why| why.as_string().unwrap_or_else(png_and_clipboard::picture_failed_message))
 }

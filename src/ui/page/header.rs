@@ -1,25 +1,25 @@
 //! The page's header: the navigation and the course button, and a toolbar while the tools are open.
 
 use crate::i18n::say;
-use crate::ui::acts::{self, FILES_ID, Place};
 use crate::ui::browser::dom;
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
-use crate::ui::page::status::{Live, Status};
-use crate::ui::panels::broken::EarlierRun;
-use crate::ui::panels::members::ClusterTools;
-use crate::ui::panels::rules_panel::RulesOff;
-use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::markup::{around, join};
-use crate::ui::pieces::menu::Menu;
-use crate::ui::pieces::said::IntoHtml;
+use crate::ui::commands::{self, ButtonLocation, FILES_ID};
+use crate::ui::page::status_bar::{LiveRegion, StatusBar};
+use crate::ui::panels::membership::ClusterTools;
+use crate::ui::panels::rules_panel::RulesOffButton;
+use crate::ui::panels::violation::EarlierRunButton;
 use crate::ui::screens::learn;
-use crate::ui::screens::write::Seats;
-use crate::ui::state::context::{use_page, use_view};
-use crate::ui::state::page::Page;
-use crate::ui::state::page_state::Change;
-use crate::ui::state::setup::screen::Screen;
-use crate::ui::state::tank::Tank;
+use crate::ui::screens::write::GuestServersBadge;
+use crate::ui::state::hooks::{use_page, use_view};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::run_store::RunStore;
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::markup::{around, join};
+use crate::ui::widgets::menu::Menu;
 use yew::prelude::*;
 
 /// The element id of the file menu.
@@ -30,7 +30,7 @@ fn file_menu() -> Html {
     html! {
         <>
         <button type="button" class="button" popovertarget={FILE_MENU} data-do="files" title={say!("page-files-hint").to_string()}>{ say!("page-files").into_html() }</button>
-        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ acts::draw_at(Place::File) }<EarlierRun /></Menu>
+        <Menu id={FILE_MENU} label={say!("page-files").to_string()}>{ commands::draw_at(ButtonLocation::File) }<EarlierRunButton /></Menu>
         </>
     }
 }
@@ -46,12 +46,12 @@ const SKIPS: [(&str, &str); 2] = [
 fn Navigation() -> Html {
     let page = use_page();
     let in_lesson = page.screen.is_lesson();
-    let writes = matches!(page.screen, Screen::Write(_));
+    let writes = matches!(page.screen, ScreenRoute::Write(_));
     let begun = learn::store::has_begun(&page, page.student);
-    let has_guests = *use_view(Tank::has_guests);
+    let has_guests = *use_view(RunStore::has_guests);
     let explores = page.screen.shows_explore();
 
-    let place = |name: &'static str, label: Html, current: bool, open: fn(&Page)| {
+    let place = |name: &'static str, label: Html, current: bool, open: fn(&PageHandle)| {
         let page = page.clone();
         let onclick = move |_: MouseEvent| open(&page);
         html! { <button type="button" class="place" data-do={name} aria-current={current.then_some("page")} {onclick}>{ label }</button> }
@@ -61,15 +61,15 @@ fn Navigation() -> Html {
     html! {
         <>
             <nav aria-label={say!("page-places-main").to_string()}>
-                { place("show-lessons", say!("page-place", name = "learn").into_html(), !explores && !writes, |page| page.show(Screen::Course)) }
-                { place("explore", say!("page-explore").into_html(), explores, |page| { page.show(Screen::Explore); page.dispatch(Change::Explore) }) }
-                { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(Screen::Write(None))) }
-                if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ acts::draw_at(Place::Header) }</div> }
+                { place("show-lessons", say!("page-place", name = "learn").into_html(), !explores && !writes, |page| page.show(ScreenRoute::Course)) }
+                { place("explore", say!("page-explore").into_html(), explores, |page| { page.show(ScreenRoute::Explore); page.dispatch(PageStateChange::Explore) }) }
+                { place("write", join(vec![write("long", false), write("short", true)]), writes, |page| page.show(ScreenRoute::Write(None))) }
+                if !writes { <div class={classes!("top-acts", in_lesson.then_some("in-lesson"))}>{ commands::draw_at(ButtonLocation::Header) }</div> }
             </nav>
             if explores && has_guests {
-                <Seats />
+                <GuestServersBadge />
             } else if !in_lesson && !writes {
-                if explores { <RulesOff /> }
+                if explores { <RulesOffButton /> }
                 { page_button(&page, "start-course", say!("page-course", begun), "primary course", learn::course::continue_course) }
             }
         </>
@@ -79,9 +79,9 @@ fn Navigation() -> Html {
 fn toolbar() -> Html {
     html! {
         <div class="toolbar">
-            <Status />
+            <StatusBar />
             <ClusterTools />
-            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ acts::draw_at(Place::Toolbar) }</div>
+            <div class="row" role="toolbar" aria-label={say!("page-header").to_string()}>{ file_menu() }{ commands::draw_at(ButtonLocation::Toolbar) }</div>
         </div>
     }
 }
@@ -90,8 +90,10 @@ fn toolbar() -> Html {
 pub fn Header() -> Html {
     let page = use_page();
     use_effect_with(page.theme, |theme| theme.apply());
-    let onchange =
-        clone!([page], move |event: Event| super::files::open_files(&page, files::take_chosen(&event)));
+    let onchange = clone!([page], move |event: Event| super::file_routing::open_files(
+        &page,
+        files::take_chosen(&event)
+    ));
     html! {
         <header class="top">
             { for SKIPS.into_iter().filter(|_| page.screen.shows_explore() || page.screen.is_lesson()).map(|(to, selector)| html! {
@@ -100,7 +102,7 @@ pub fn Header() -> Html {
             <div class="top-row"><h1 class="brand">{ "Wavetank" }</h1><Navigation /></div>
             if page.tools { { toolbar() } }
             <input id={FILES_ID} type="file" class="unseen" multiple=true tabindex="-1" aria-hidden="true" {onchange} />
-            <Live key={u8::from(page.screen.is_lesson())} />
+            <LiveRegion key={u8::from(page.screen.is_lesson())} />
         </header>
     }
 }

@@ -2,18 +2,18 @@
 //! `window.wavetank`.
 
 pub mod app;
-pub mod drop;
-mod files;
+mod browser_services;
+mod command_palette;
+pub mod file_drop;
+mod file_routing;
 pub mod header;
-pub mod js;
-pub mod keys;
-mod palette;
-mod platform;
-pub mod pointed;
-mod router;
-pub mod show;
-pub mod start;
-pub mod status;
-pub mod toolbars;
+pub mod hover_highlight;
+pub mod keyboard;
+pub mod presentation;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod walks;
+mod random_walk_tests;
+mod router;
+pub mod startup;
+pub mod status_bar;
+pub mod toolbar_focus;
+pub mod window_api;

@@ -1,18 +1,18 @@
 //! Follows the browser's history, and loads the lessons that the page asks for.
 
 use crate::ui::browser::events::listen;
-use crate::ui::runs::{address, kept};
+use crate::ui::runs::{address_bar, saved_runs};
 use crate::ui::screens::learn::{load, steps};
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::Screen;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 use yew::prelude::*;
 
 /// Opens the screen that the address names now.
-pub fn follow_address(page: &Page) {
+pub fn follow_address(page: &PageHandle) {
     match (page.addressed_screen(), &page.latest().screen) {
-        (Screen::Lesson(link), Screen::Lesson(open)) if link.is_same_lesson(open) => {
+        (ScreenRoute::Lesson(link), ScreenRoute::Lesson(open)) if link.is_same_lesson(open) => {
             steps::go_to(page, link.step.saturating_sub(1))
         }
         _ => page.open_address(),
@@ -20,22 +20,22 @@ pub fn follow_address(page: &Page) {
 }
 
 /// Opens the run that Explore showed at this entry of the history, or else the one in the address.
-fn follow_run(page: &Page) {
-    let tank = page.tank();
-    let Some(id) = kept::of_history() else { return address::open(&tank) };
+fn follow_run(page: &PageHandle) {
+    let run_store = page.run_store();
+    let Some(id) = saved_runs::run_of_history_entry() else { return address_bar::open(&run_store) };
     let page = page.clone();
     spawn_local(async move {
-        if let Err(why) = kept::shelf::open(&tank, &id).await {
+        if let Err(why) = saved_runs::run_list::open(&run_store, &id).await {
             page.warn(why);
         }
     });
 }
 
-pub fn install(page: &Page) {
+pub fn install(page: &PageHandle) {
     let page = page.clone();
     let follow = move |_: &Event| {
         follow_address(&page);
-        if page.addressed_screen() == Screen::Explore {
+        if page.addressed_screen() == ScreenRoute::Explore {
             follow_run(&page);
         }
     };
@@ -44,7 +44,7 @@ pub fn install(page: &Page) {
 
 /// Loads the lesson of each navigation that asks for one.
 #[hook]
-pub fn use_lesson_loader(page: &Page) {
+pub fn use_lesson_loader(page: &PageHandle) {
     let page = page.clone();
     use_effect_with(page.navigations, move |_| {
         if page.loading.is_some() {
@@ -53,7 +53,7 @@ pub fn use_lesson_loader(page: &Page) {
     });
 }
 
-fn load_lesson(page: Page) {
+fn load_lesson(page: PageHandle) {
     spawn_local(async move {
         let Some(link) = &page.loading else { return };
         let found = load::find(&page, link).await;

@@ -2,17 +2,17 @@
 
 mod source;
 
-use crate::i18n::{Arg, say};
-use crate::layout::tape::{Measure, Window};
+use crate::i18n::{TextArgument, say};
+use crate::layout::term_history::{AxisUnit, VisibleRange};
 use crate::timeline::{BranchId, NAME_MAX};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::picture::tape::thumbnail;
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::state::tank::Tank;
-use source::Row;
+use crate::ui::picture::term_history::thumbnail;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
+use source::BranchRowView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -23,11 +23,11 @@ const THUMB_LANE: f64 = 4.0;
 
 /// The tree of the run's branches.
 #[component]
-pub fn Branches() -> Html {
-    let tank = use_tank();
+pub fn BranchesPanel() -> Html {
+    let run_store = use_run_store();
     let rows = use_view(source::rows);
     let undo = use_view(source::can_undo);
-    let take_back = move |_: MouseEvent| tank.undo_branches();
+    let take_back = move |_: MouseEvent| run_store.undo_branches();
     let span_us = rows.iter().map(|row| row.end_us).max().unwrap_or_default().max(1_000_000);
 
     html! {
@@ -44,8 +44,8 @@ pub fn Branches() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct RowProps {
-    row: Row,
+struct BranchRowProps {
+    row: BranchRowView,
     /// Whether this is the only branch, which can't be deleted.
     only: bool,
     /// The duration of the longest branch, which sets the scale of all thumbnails.
@@ -53,39 +53,40 @@ struct RowProps {
 }
 
 #[component]
-fn BranchRow(props: &RowProps) -> Html {
-    let tank = use_tank();
+fn BranchRow(props: &BranchRowProps) -> Html {
+    let run_store = use_run_store();
     let naming = use_state(|| false);
-    let Row { id, name, depth, current, leaves, actions, grows, end_us, differs } = props.row.clone();
+    let BranchRowView { id, name, depth, current, leaves, actions, grows, end_us, differs } =
+        props.row.clone();
 
-    let does = |what: fn(&Tank, BranchId)| clone!([tank], move |_: MouseEvent| what(&tank, id));
-    let done = Callback::from(clone!([tank, naming], move |name: Option<String>| {
+    let does = |what: fn(&RunStore, BranchId)| clone!([run_store], move |_: MouseEvent| what(&run_store, id));
+    let done = Callback::from(clone!([run_store, naming], move |name: Option<String>| {
         if let Some(name) = name {
-            tank.rename_branch(id, name.trim());
+            run_store.rename_branch(id, name.trim());
         }
         naming.set(false);
     }));
 
-    let end = say!("panel-branch-end", grows, at = Arg::Moment(end_us));
+    let end = say!("panel-branch-end", grows, at = TextArgument::Moment(end_us));
     let length = say!("panel-branch-length", actions, end);
     let facts = match leaves {
         None => length,
         Some((from, 0)) => say!("panel-branch-from-start", from, length),
-        Some((from, at_us)) => say!("panel-branch-from", from, at = Arg::Moment(at_us), length),
+        Some((from, at_us)) => say!("panel-branch-from", from, at = TextArgument::Moment(at_us), length),
     };
     let indent = format!("branch-row depth-{}", depth.min(4));
 
     html! {
         <li class={indent} aria-current={current.then_some("true")} data-branch={id.0.to_string()}>
             if *naming {
-                <Naming name={name.clone()} {done} />
+                <BranchNameField name={name.clone()} {done} />
             } else {
-                <button type="button" class="branch-name" onclick={does(Tank::switch)} aria-pressed={current.to_string()}
+                <button type="button" class="branch-name" onclick={does(RunStore::switch)} aria-pressed={current.to_string()}
                     title={say!("panel-branch-show", current).to_string()}>
                     <span class="branch-mark" aria-hidden="true">{ if current { "●" } else { "○" } }</span>{ name.clone() }
                 </button>
             }
-            <Thumb {id} name={name.clone()} {end_us} span_us={props.span_us} />
+            <BranchThumbnail {id} name={name.clone()} {end_us} span_us={props.span_us} />
             <p class="faint">{ facts.into_html() }</p>
             if let Some(differs) = differs {
                 <p class="branch-differs">{ differs }</p>
@@ -93,7 +94,7 @@ fn BranchRow(props: &RowProps) -> Html {
             <div class="actions">
                 <button type="button" class="button small" onclick={let naming = naming.clone(); move |_: MouseEvent| naming.set(true)} aria-label={say!("panel-branch-rename-it", branch = name.clone()).to_string()}>{ say!("panel-branch-rename").into_html() }</button>
                 if !props.only {
-                    <button type="button" class="button small" onclick={does(Tank::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete").into_html() }</button>
+                    <button type="button" class="button small" onclick={does(RunStore::delete_branch)} aria-label={say!("panel-branch-delete-it", branch = name.clone()).to_string()}>{ say!("panel-branch-delete").into_html() }</button>
                 }
             </div>
         </li>
@@ -101,7 +102,7 @@ fn BranchRow(props: &RowProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct NamingProps {
+struct BranchNameFieldProps {
     name: String,
     /// Receives the new name, or `None` if renaming was cancelled.
     done: Callback<Option<String>>,
@@ -109,7 +110,7 @@ struct NamingProps {
 
 /// A field for renaming a branch. Enter confirms, and Escape cancels.
 #[component]
-fn Naming(props: &NamingProps) -> Html {
+fn BranchNameField(props: &BranchNameFieldProps) -> Html {
     let place = use_element((), |input: HtmlInputElement| {
         input.select();
         dom::focus(Some(input.into()));
@@ -133,7 +134,7 @@ fn Naming(props: &NamingProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ThumbProps {
+struct BranchThumbnailProps {
     id: BranchId,
     name: String,
     end_us: u64,
@@ -142,10 +143,12 @@ struct ThumbProps {
 
 /// A thumbnail of a branch's leaders over time. It is redrawn when the branch grows.
 #[component]
-fn Thumb(props: &ThumbProps) -> Html {
-    let tank = use_tank();
-    let window = Window::whole(Measure::Time, props.span_us as f64, THUMB_WIDTH);
-    let Some((picture, known)) = source::picture(&tank, props.id, &window) else { return Html::default() };
+fn BranchThumbnail(props: &BranchThumbnailProps) -> Html {
+    let run_store = use_run_store();
+    let window = VisibleRange::whole(AxisUnit::Time, props.span_us as f64, THUMB_WIDTH);
+    let Some((picture, known)) = source::picture(&run_store, props.id, &window) else {
+        return Html::default();
+    };
     let label = say!("panel-branch-thumb", branch = props.name.clone(), known).into();
     thumbnail(&picture, window.width, THUMB_LANE, label)
 }

@@ -3,20 +3,20 @@
 
 mod source;
 
-pub use source::Latest;
+pub use source::CaptionCache;
 
 use crate::explain::split_headline;
 use crate::i18n::say;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::pieces::times::unbroken;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::state::tank::Selected;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::nowrap_durations::with_nowrap_durations;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct CaptionProps {
+pub struct CaptionPanelProps {
     /// Extra content after the *Why?* button.
     #[prop_or_default]
     pub children: Html,
@@ -31,9 +31,9 @@ pub struct CaptionProps {
 
 /// The sentence under the cluster view.
 #[component]
-pub fn Caption(props: &CaptionProps) -> Html {
-    let tank = use_tank();
-    let latest = use_mut_ref(Latest::default);
+pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
+    let run_store = use_run_store();
+    let latest = use_mut_ref(CaptionCache::default);
 
     // A caption that is pointed at stays, so that the user can still ask why. A pointer that only rests there, because
     // the caption has appeared under it, does not count.
@@ -42,18 +42,18 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let [moved, pressed, left] = [true, true, false].map(point);
 
     let since = props.since;
-    let status = use_view(move |tank| {
+    let status = use_view(move |run_store| {
         let mut latest = latest.borrow_mut();
         latest.begin_at(since);
-        let status = if *pointed { latest.held(tank) } else { latest.look(tank) };
-        status.ok_or_else(|| if since.is_some() { String::new() } else { source::opening(tank) })
+        let status = if *pointed { latest.frozen(run_store) } else { latest.update(run_store) };
+        status.ok_or_else(|| if since.is_some() { String::new() } else { source::initial_caption(run_store) })
     });
 
     // A recording that is being played has its own caption for each step.
-    let step = use_view(move |tank| {
-        let view = tank.playback().filter(|_| since.is_none())?;
+    let step = use_view(move |run_store| {
+        let view = run_store.walkthrough().filter(|_| since.is_none())?;
         match view.done.checked_sub(1) {
-            Some(last) => Some(view.marks.get(last)?.text.clone()),
+            Some(last) => Some(view.steps.get(last)?.text.clone()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
             None => view.example.is_some().then(|| say!("panel-caption-steps").into()),
         }
@@ -65,7 +65,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         (None, Ok(status)) => ((status.text.as_str(), status.detail.as_str()), Some(Rc::clone(status))),
     };
     let why = explained.filter(|_| props.explains).map(|status| {
-        move |_: MouseEvent| tank.select(Some(Selected::Question(source::why(&tank, &status))))
+        move |_: MouseEvent| run_store.select(Some(SelectedItem::Question(source::why(&run_store, &status))))
     });
 
     let line = |text: &str| {
@@ -75,7 +75,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         } else {
             format!("{text}{stop}")
         };
-        unbroken(&text)
+        with_nowrap_durations(&text)
     };
 
     html! {

@@ -2,19 +2,19 @@
 
 mod source;
 
-use crate::console::{Command, Line, Shell, parse};
+use crate::console::{ConsoleCommand, ConsoleOutput, ConsoleShell, parse};
 use crate::i18n::say;
-use crate::ui::acts;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::resized::Resized;
-use crate::ui::panels::{hunt_panel, shorthand};
-use crate::ui::pieces::fields::on_submit;
-use crate::ui::pieces::popover;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_store, use_tank};
+use crate::ui::browser::resize_observer::ResizeListener;
+use crate::ui::commands;
+use crate::ui::panels::{fuzz_panel, shorthand};
+use crate::ui::state::hooks::{use_page, use_run_store, use_store};
+use crate::ui::state::run_store::RunStore;
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::tank::Tank;
+use crate::ui::widgets::fields::on_submit;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::popover;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -24,17 +24,17 @@ use yew::prelude::*;
 /// The maximum number of lines of scrollback.
 const LINES_MAX: usize = 300;
 /// The maximum number of completions shown.
-const OFFERED_MAX: usize = 12;
+const COMPLETIONS_MAX: usize = 12;
 /// The DOM ID of the input field.
 const INPUT_ID: &str = "console-input";
 
 /// One item of the console's scrollback.
 #[derive(Clone, Debug, PartialEq)]
-enum Spoken {
+enum ConsoleEntry {
     /// A command that the user typed.
     Typed(String),
     /// A line of output.
-    Answer(Line),
+    Answer(ConsoleOutput),
 }
 
 /// The console's state. It outlives the panel, and the write field shares it.
@@ -43,21 +43,21 @@ struct ConsoleStore {
     /// The number of the last focus request that was handled.
     focused: u32,
     /// In a `RefCell`, so that polling the shell does not trigger a render.
-    shell: RefCell<Shell>,
-    lines: VecDeque<(u64, Rc<Spoken>)>,
+    shell: RefCell<ConsoleShell>,
+    lines: VecDeque<(u64, Rc<ConsoleEntry>)>,
     /// The number of the next line.
     next: u64,
     /// The run that the shell is attached to.
     generation: Option<u64>,
     /// The completions of the current input.
-    offers: Vec<String>,
+    completions: Vec<String>,
     /// Whether a fuzzing job was started here and its result is not printed yet.
-    hunts: bool,
+    awaits_fuzzing: bool,
 }
 
 impl ConsoleStore {
-    fn add(&mut self, spoken: Spoken) {
-        if spoken == Spoken::Answer(Line::Clear) {
+    fn add(&mut self, spoken: ConsoleEntry) {
+        if spoken == ConsoleEntry::Answer(ConsoleOutput::Clear) {
             self.lines.clear();
             return;
         }
@@ -69,45 +69,47 @@ impl ConsoleStore {
     }
 
     /// Executes a command line, and prints its output.
-    fn enter(&mut self, tank: &Tank, line: &str) {
-        self.offers.clear();
+    fn enter(&mut self, run_store: &RunStore, line: &str) {
+        self.completions.clear();
         if !line.trim().is_empty() {
-            self.add(Spoken::Typed(line.trim().to_string()));
+            self.add(ConsoleEntry::Typed(line.trim().to_string()));
         }
 
-        for answer in acts::execute(tank, self.shell.get_mut(), line) {
+        for answer in commands::execute_console_line(run_store, self.shell.get_mut(), line) {
             let answer = match answer {
-                Line::Begin(state) => shorthand::open(tank, &state).map_or_else(Line::Error, Line::Text),
-                Line::Hunt(plan, runs) => {
-                    hunt_panel::start(tank, plan, runs);
-                    self.hunts = true;
-                    Line::Text(say!("panel-hunt-begun", runs).into())
+                ConsoleOutput::Begin(state) => {
+                    shorthand::open(run_store, &state).map_or_else(ConsoleOutput::Error, ConsoleOutput::Text)
+                }
+                ConsoleOutput::Hunt(plan, runs) => {
+                    fuzz_panel::start(run_store, plan, runs);
+                    self.awaits_fuzzing = true;
+                    ConsoleOutput::Text(say!("panel-hunt-begun", runs).into())
                 }
                 answer => answer,
             };
-            self.add(Spoken::Answer(answer));
+            self.add(ConsoleEntry::Answer(answer));
         }
     }
 
     /// Returns `line` after tab completion, or `None` if there are no completions.
-    fn completed(&mut self, tank: &Tank, line: &str) -> Option<String> {
-        let mut offers = source::completions(tank, line);
+    fn completed(&mut self, run_store: &RunStore, line: &str) -> Option<String> {
+        let mut offers = source::completions(run_store, line);
         let common = match offers.as_slice() {
             [] => return None,
             [one] => format!("{one} "),
-            several => common_start(several),
+            several => common_prefix(several),
         };
 
         if offers.len() == 1 || common.len() > line.len() {
             offers.clear();
         }
-        self.offers = offers;
+        self.completions = offers;
         Some(if common.len() > line.len() { common } else { line.to_string() })
     }
 }
 
 /// Returns the longest common prefix of `lines`, ignoring case.
-fn common_start(lines: &[String]) -> String {
+fn common_prefix(lines: &[String]) -> String {
     let Some((first, rest)) = lines.split_first() else { return String::new() };
     let shared = |other: &String| {
         let same = first.chars().zip(other.chars()).take_while(|(a, b)| a.eq_ignore_ascii_case(b));
@@ -118,55 +120,60 @@ fn common_start(lines: &[String]) -> String {
 }
 
 /// Prints anything new since the last call: a new run, replies to client C1, or the result of fuzzing.
-fn poll(tank: &Tank) {
-    let store = tank.store::<ConsoleStore>();
-    if store.read().generation != Some(tank.generation()) {
+fn poll(run_store: &RunStore) {
+    let store = run_store.store::<ConsoleStore>();
+    if store.read().generation != Some(run_store.generation()) {
         return store.update(|state| {
-            source::attach(tank, state.shell.get_mut());
-            let is_first = state.generation.replace(tank.generation()).is_none();
+            source::attach(run_store, state.shell.get_mut());
+            let is_first = state.generation.replace(run_store.generation()).is_none();
             let text = if is_first { say!("panel-console-welcome") } else { say!("panel-console-new-run") };
-            state.add(Spoken::Answer(Line::Text(text.into())));
+            state.add(ConsoleEntry::Answer(ConsoleOutput::Text(text.into())));
         });
     }
 
-    let mut news = source::news(tank, &mut store.read().shell.borrow_mut());
+    let mut news = source::poll_replies(run_store, &mut store.read().shell.borrow_mut());
     // Fuzzing may have finished, or have been cancelled or replaced by another job.
-    if store.read().hunts && hunt_panel::task(tank).is_none_or(|task| task.result.is_some()) {
-        store.update(|state| state.hunts = false);
-        news.extend(hunt_panel::task(tank).as_ref().and_then(hunt_panel::outcome).map(Line::Text));
+    if store.read().awaits_fuzzing && fuzz_panel::task(run_store).is_none_or(|task| task.result.is_some()) {
+        store.update(|state| state.awaits_fuzzing = false);
+        news.extend(
+            fuzz_panel::task(run_store).as_ref().and_then(fuzz_panel::outcome).map(ConsoleOutput::Text),
+        );
     }
 
     for line in news {
-        store.update(|state| state.add(Spoken::Answer(line)));
+        store.update(|state| state.add(ConsoleEntry::Answer(line)));
     }
 }
 
 /// The console's state, which follows the run while the component lives.
 #[hook]
-fn use_console(tank: &Tank) -> StoreRef<ConsoleStore> {
-    use_effect_with(tank.clone(), |tank| {
-        poll(tank);
-        let subscription = tank.subscribe(clone!([tank], move || poll(&tank)));
+fn use_console(run_store: &RunStore) -> StoreRef<ConsoleStore> {
+    use_effect_with(run_store.clone(), |run_store| {
+        poll(run_store);
+        let subscription = run_store.subscribe(clone!([run_store], move || poll(&run_store)));
         move || drop(subscription)
     });
-    use_store(tank.store())
+    use_store(run_store.store())
 }
 
 /// Handles a line from the write field: a command, or else a client's request. Returns whether the line was accepted.
 /// `on_answer` gets the number of a command's first line, for a [`CommandAnswer`].
-pub fn submit(tank: &Tank, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
+pub fn submit(run_store: &RunStore, line: &str, on_answer: &Callback<Option<u64>>) -> bool {
     // These change nothing, so every step of a lesson allows them.
-    let is_query = matches!(parse(line), Ok(Command::Status | Command::ShowLog(..) | Command::Help(..)));
-    if !is_query && !acts::is_console_command(tank, line) {
+    let is_query = matches!(
+        parse(line),
+        Ok(ConsoleCommand::Status | ConsoleCommand::ShowLog(..) | ConsoleCommand::Help(..))
+    );
+    if !is_query && !commands::is_console_command(run_store, line) {
         on_answer.emit(None);
-        return acts::ask(tank, line, None, None);
+        return commands::submit_request(run_store, line, None, None);
     }
 
     // Flush earlier output first, so that it does not appear in this command's answer.
-    poll(tank);
-    let store = tank.store::<ConsoleStore>();
+    poll(run_store);
+    let store = run_store.store::<ConsoleStore>();
     let from = store.read().next;
-    store.update(|state| state.enter(tank, line));
+    store.update(|state| state.enter(run_store, line));
     let has_answer = !store.read().lines.is_empty();
     on_answer.emit(has_answer.then_some(from));
     true
@@ -182,8 +189,8 @@ pub struct CommandAnswerProps {
 /// The answer to a command, in a popover beside its parent element.
 #[component]
 pub fn CommandAnswer(props: &CommandAnswerProps) -> Html {
-    let tank = use_tank();
-    let store = use_console(&tank);
+    let run_store = use_run_store();
+    let store = use_console(&run_store);
     let on_close = props.on_close.clone();
     let root = use_element((props.from, store.read().next), move |root: HtmlElement| {
         let form = root.parent_element()?;
@@ -191,7 +198,7 @@ pub fn CommandAnswer(props: &CommandAnswerProps) -> Html {
         place();
         root.set_scroll_top(0);
         Some((
-            Resized::watch(&gloo_utils::body(), place),
+            ResizeListener::watch(&gloo_utils::body(), place),
             popover::on_dismiss(form, move || on_close.emit(())),
         ))
     });
@@ -211,15 +218,15 @@ pub fn CommandAnswer(props: &CommandAnswerProps) -> Html {
 
 fn render_lines(state: &ConsoleStore, from: u64) -> Html {
     let lines = state.lines.iter().filter(|(number, _)| *number >= from);
-    lines.map(|(key, spoken)| html! { <Said key={*key} spoken={Rc::clone(spoken)} /> }).collect()
+    lines.map(|(key, spoken)| html! { <ConsoleEntryRow key={*key} spoken={Rc::clone(spoken)} /> }).collect()
 }
 
 /// The console's scrollback and input field.
 #[component]
-pub fn Console() -> Html {
-    let tank = use_tank();
-    let wanted = use_page().console_wanted;
-    let store = use_console(&tank);
+pub fn ConsolePanel() -> Html {
+    let run_store = use_run_store();
+    let wanted = use_page().console_requests;
+    let store = use_console(&run_store);
 
     // Takes the focus once for each request, including the one that opened the console.
     let focus = clone!([store], move |input: Element| {
@@ -231,12 +238,12 @@ pub fn Console() -> Html {
     let output =
         use_element(store.read().next, |output: Element| output.set_scroll_top(output.scroll_height()));
 
-    let onsubmit = on_submit(clone!([tank, store, input], move || {
+    let onsubmit = on_submit(clone!([run_store, store, input], move || {
         let Some(input) = input.cast::<HtmlInputElement>() else { return };
-        store.update(|state| state.enter(&tank, &input.value()));
+        store.update(|state| state.enter(&run_store, &input.value()));
         input.set_value("");
     }));
-    let onkeydown = clone!([store], move |event| store.update(|state| press_key(state, &tank, &event)));
+    let onkeydown = clone!([store], move |event| store.update(|state| press_key(state, &run_store, &event)));
 
     let state = store.read();
     html! {
@@ -244,7 +251,7 @@ pub fn Console() -> Html {
             <div class="console-output" ref={output} role="log" aria-label={say!("panel-console-output").to_string()} tabindex="0">
                 { render_lines(&state, 0) }
             </div>
-            <p class="console-offers" role="status">{ offered(&state.offers) }</p>
+            <p class="console-offers" role="status">{ format_completions(&state.completions) }</p>
             <form class="console-form" {onsubmit}>
                 <label class="console-prompt" for={INPUT_ID}>{ say!("panel-console-command").into_html() }</label>
                 <input ref={input} id={INPUT_ID} class="console-input" type="text" autocomplete="off"
@@ -259,25 +266,25 @@ pub fn Console() -> Html {
     }
 }
 
-fn offered(offers: &[String]) -> String {
-    let words = offers.iter().take(OFFERED_MAX).map(|offer| offer.rsplit(' ').next().unwrap_or_default());
+fn format_completions(offers: &[String]) -> String {
+    let words = offers.iter().take(COMPLETIONS_MAX).map(|offer| offer.rsplit(' ').next().unwrap_or_default());
     let mut text = words.collect::<Vec<_>>().join("   ");
-    if offers.len() > OFFERED_MAX {
+    if offers.len() > COMPLETIONS_MAX {
         text.push_str("   …");
     }
     text
 }
 
-fn press_key(state: &mut ConsoleStore, tank: &Tank, event: &KeyboardEvent) {
+fn press_key(state: &mut ConsoleStore, run_store: &RunStore, event: &KeyboardEvent) {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
     let typed = input.value();
     let with = event.ctrl_key() || event.meta_key() || event.alt_key();
     let line = match event.key().as_str() {
         "ArrowUp" => state.shell.get_mut().older(&typed),
         "ArrowDown" => state.shell.get_mut().newer(),
-        "Tab" if !typed.is_empty() && !event.shift_key() && !with => state.completed(tank, &typed),
+        "Tab" if !typed.is_empty() && !event.shift_key() && !with => state.completed(run_store, &typed),
         "Escape" if !typed.is_empty() => {
-            state.offers.clear();
+            state.completions.clear();
             Some(String::new())
         }
         "l" if event.ctrl_key() => {
@@ -295,19 +302,21 @@ fn press_key(state: &mut ConsoleStore, tank: &Tank, event: &KeyboardEvent) {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct SaidProps {
-    spoken: Rc<Spoken>,
+struct ConsoleEntryRowProps {
+    spoken: Rc<ConsoleEntry>,
 }
 
 /// Draws one command or one line of output.
 #[component]
-fn Said(props: &SaidProps) -> Html {
+fn ConsoleEntryRow(props: &ConsoleEntryRowProps) -> Html {
     match &*props.spoken {
-        Spoken::Typed(line) => html! { <p class="console-typed">{ line }</p> },
-        Spoken::Answer(Line::Text(text)) => html! { <p class="console-text">{ text }</p> },
-        Spoken::Answer(Line::Error(text)) => html! { <p class="console-error">{ text }</p> },
-        Spoken::Answer(Line::Table { head, rows }) => table(head, rows),
-        Spoken::Answer(Line::Clear | Line::Begin(_) | Line::Hunt(..)) => Html::default(),
+        ConsoleEntry::Typed(line) => html! { <p class="console-typed">{ line }</p> },
+        ConsoleEntry::Answer(ConsoleOutput::Text(text)) => html! { <p class="console-text">{ text }</p> },
+        ConsoleEntry::Answer(ConsoleOutput::Error(text)) => html! { <p class="console-error">{ text }</p> },
+        ConsoleEntry::Answer(ConsoleOutput::Table { head, rows }) => table(head, rows),
+        ConsoleEntry::Answer(ConsoleOutput::Clear | ConsoleOutput::Begin(_) | ConsoleOutput::Hunt(..)) => {
+            Html::default()
+        }
     }
 }
 

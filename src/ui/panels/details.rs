@@ -8,35 +8,35 @@ mod source;
 #[cfg(test)]
 mod tests;
 
-use crate::i18n::{Arg, say};
+use crate::i18n::{TextArgument, say};
 use crate::raft::ServerId;
 use crate::sim::options::numbers::{percent_text, range, range_text};
-use crate::sim::{Action, EventId, Link};
-use crate::ui::acts;
+use crate::sim::{Action, EventId, LinkOptions};
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::members::Members;
-use crate::ui::panels::questions::{AnswerDetails, Questions};
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::pieces::term::explained;
-use crate::ui::state::context::{use_tank, use_view, use_view_of};
-use crate::ui::state::tank::{Selected, Tank, Tone};
-use crate::ui::words::{Line, line};
+use crate::ui::commands;
+use crate::ui::labels::{LabelledValue, line};
+use crate::ui::panels::membership::MembershipPanel;
+use crate::ui::panels::questions::{AnswerDetails, QuestionList};
+use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
+use crate::ui::state::run_store::{NoticeKind, RunStore, SelectedItem};
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::glossary_tooltip::with_tooltips;
+use crate::ui::widgets::localized_html::IntoHtml;
 use client::ClientDetails;
 use entry::EntryDetails;
 use message::MessageDetails;
-use server::{ServerDetails, way_buttons};
-use source::Way;
+use server::{ServerDetails, link_direction_buttons};
+use source::LinkDirectionView;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Shows the state of the selected item, and the commands that apply to it.
 #[component]
-pub fn Details() -> Html {
-    let tank = use_tank();
-    let selected = use_view(|tank| tank.selected());
-    let close = clone!([tank], move |_: MouseEvent| tank.select(None));
+pub fn DetailsPanel() -> Html {
+    let run_store = use_run_store();
+    let selected = use_view(|run_store| run_store.selected());
+    let close = clone!([run_store], move |_: MouseEvent| run_store.select(None));
     let place = use_node_ref();
 
     // Scroll to the top for each new selection. After a selection by keyboard, focus the panel, and restore
@@ -59,25 +59,27 @@ pub fn Details() -> Html {
 
     let (title, inner) = match *selected {
         None => return html! {},
-        Some(Selected::Server(id)) => {
+        Some(SelectedItem::Server(id)) => {
             (say!("panel-details-server", server = id), html! { <ServerDetails {id} /> })
         }
-        Some(Selected::Message(name)) => {
+        Some(SelectedItem::Message(name)) => {
             let (from, to) = (name.from.to_string(), name.to.to_string());
             (say!("panel-details-message", from, to), html! { <MessageDetails {name} /> })
         }
-        Some(Selected::Link(a, b)) => {
+        Some(SelectedItem::Link(a, b)) => {
             (say!("panel-details-link", one = a, other = b), html! { <LinkDetails {a} {b} /> })
         }
-        Some(Selected::Client(id)) => {
+        Some(SelectedItem::Client(id)) => {
             (say!("panel-details-client", client = id), html! { <ClientDetails {id} /> })
         }
-        Some(Selected::Entry(id, index)) => {
+        Some(SelectedItem::Entry(id, index)) => {
             (say!("panel-details-entry", server = id, index), html! { <EntryDetails {id} {index} /> })
         }
-        Some(Selected::Question(asked)) => (tank.wording(asked), html! { <AnswerDetails {asked} /> }),
-        Some(Selected::Members) => (say!("panel-members"), html! { <Members /> }),
-        Some(Selected::Event(id)) => {
+        Some(SelectedItem::Question(asked)) => {
+            (run_store.question_text(asked), html! { <AnswerDetails {asked} /> })
+        }
+        Some(SelectedItem::Members) => (say!("panel-members"), html! { <MembershipPanel /> }),
+        Some(SelectedItem::Event(id)) => {
             (say!("panel-details-event", number = id.0), html! { <EventDetails {id} /> })
         }
     };
@@ -95,60 +97,61 @@ pub fn Details() -> Html {
 
 /// The legend of the cluster view.
 #[component]
-pub fn Legend() -> Html {
-    html! { <div class="legend-panel">{ crate::ui::picture::stage::legend::legend() }</div> }
+pub fn LegendPanel() -> Html {
+    html! { <div class="legend-panel">{ crate::ui::picture::cluster_view::legend::legend() }</div> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct EventProps {
+struct EventDetailsProps {
     id: EventId,
 }
 
 /// Describes an event and the rules applied in it. The event may be later than the time shown.
 #[component]
-fn EventDetails(props: &EventProps) -> Html {
+fn EventDetails(props: &EventDetailsProps) -> Html {
     let id = props.id;
-    let tank = use_tank();
+    let run_store = use_run_store();
     // Acting in the past keeps the selection, but leads to a branch with other events.
     let branch = use_view(source::branch);
-    let told = use_memo((id, *branch), |(id, _)| source::event(&tank, *id));
+    let told = use_memo((id, *branch), |(id, _)| source::event(&run_store, *id));
     let Some((event, text)) = &*told else {
         return html! { <p class="faint">{ say!("panel-event-unknown").into_html() }</p> };
     };
 
     html! {
         <>
-            <p class="event-sentence">{ say!("panel-event", at = Arg::Moment(event.at_us), what = text.clone()).into_html() }</p>
-            <Questions asked={vec![tank.why(id)]} />
-            { crate::ui::panels::feed::decisions(event) }
+            <p class="event-sentence">{ say!("panel-event", at = TextArgument::Moment(event.at_us), what = text.clone()).into_html() }</p>
+            <QuestionList asked={vec![run_store.why_question(id)]} />
+            { crate::ui::panels::event_feed::draw_decisions(event) }
         </>
     }
 }
 
-fn lines_html(lines: &[Line]) -> Html {
+fn lines_html(lines: &[LabelledValue]) -> Html {
     html! {
         <dl class="lines">
             { for lines.iter().map(|(name, value)| html! {
-                <div key={name.to_string()}><dt>{ explained(name, false) }</dt><dd>{ value.to_string() }</dd></div>
+                <div key={name.to_string()}><dt>{ with_tooltips(name, false) }</dt><dd>{ value.to_string() }</dd></div>
             }) }
         </dl>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LinkProps {
+struct LinkDetailsProps {
     a: ServerId,
     b: ServerId,
 }
 
 #[component]
-fn LinkDetails(props: &LinkProps) -> Html {
-    let &LinkProps { a, b } = props;
-    let tank = use_tank();
-    let ways = use_view_of(tank.clone(), (a, b), |tank, &(a, b)| source::ways(tank, a, b));
+fn LinkDetails(props: &LinkDetailsProps) -> Html {
+    let &LinkDetailsProps { a, b } = props;
+    let run_store = use_run_store();
+    let ways =
+        use_view_of(run_store.clone(), (a, b), |run_store, &(a, b)| source::link_directions(run_store, a, b));
     html! {
         <>
-            { for ways.iter().map(|Way { from, to, cut, link, in_flight }| html! {
+            { for ways.iter().map(|LinkDirectionView { from, to, cut, link, in_flight }| html! {
                 <div key={from.number()} class="direction">
                     <h3>{ format!("{from} → {to}") }</h3>
                     { lines_html(&[
@@ -156,8 +159,8 @@ fn LinkDetails(props: &LinkProps) -> Html {
                         line(say!("panel-line-loss"), say!("panel-percent", percent = percent_text(link.loss_ppm))),
                         line(say!("panel-line-in-flight"), *in_flight),
                     ]) }
-                    { latency_field(&tank, *from, *to, *link) }
-                    { way_buttons(*from, *to) }
+                    { latency_field(&run_store, *from, *to, *link) }
+                    { link_direction_buttons(*from, *to) }
                 </div>
             }) }
         </>
@@ -165,16 +168,15 @@ fn LinkDetails(props: &LinkProps) -> Html {
 }
 
 /// Draws the field that edits the latency of one direction of a link.
-fn latency_field(tank: &Tank, from: ServerId, to: ServerId, link: Link) -> Html {
-    let tank = tank.clone();
+fn latency_field(run_store: &RunStore, from: ServerId, to: ServerId, link: LinkOptions) -> Html {
+    let run_store = run_store.clone();
     let onchange = move |event: Event| match range(value_of(&event).trim().trim_end_matches("ms")) {
-        Ok(latency) => acts::act(
-            &tank,
-            Action::SetLink { from: Some(from), to: Some(to), link: Link { latency, ..link } },
+        Ok(latency) => commands::dispatch_action(
+            &run_store,
+            Action::SetLink { from: Some(from), to: Some(to), link: LinkOptions { latency, ..link } },
         ),
-        Err(why) => {
-            tank.notify(Tone::Trouble, say!("panel-unchanged", field = say!("panel-link-latency"), why))
-        }
+        Err(why) => run_store
+            .notify(NoticeKind::Error, say!("panel-unchanged", field = say!("panel-link-latency"), why)),
     };
     html! {
         <label class="link-latency">{ say!("panel-link-latency").into_html() }

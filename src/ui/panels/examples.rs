@@ -1,25 +1,25 @@
 //! The panel of example runs: the paper's figures, surprising behaviour, and bugs of real systems.
 
 mod library;
-mod picture;
 mod source;
+mod thumbnails;
 
 use crate::i18n::{all as all_of, say};
 use crate::raft::Rule;
 use crate::sim::{Action, Setup};
-use crate::timeline::Start;
-use crate::ui::acts;
+use crate::timeline::StartState;
+use crate::ui::commands;
+use crate::ui::labels::clip;
 use crate::ui::panels::{rules_panel, shorthand};
-use crate::ui::pieces::notices::report;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::runs::begin;
-use crate::ui::state::context::{use_page, use_tank};
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::Screen;
-use crate::ui::state::tank::{RunAuthor, Tank, Tone};
-use crate::ui::words::clip;
-use library::{ELECTED_US, Example, GROUPS, Opens, SEED, at_sea, figure};
-use picture::use_pictures;
+use crate::ui::runs::new_run;
+use crate::ui::state::hooks::{use_page, use_run_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::report_error;
+use library::{ELECTED_US, ExampleSource, GROUPS, NamedExample, SEED, fault_preset_setup, figure};
+use thumbnails::use_thumbnails;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -29,84 +29,89 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Opens the example, or the recording of a disabled rule, that `?show=` names, at the given step.
-pub fn show(tank: &Tank, name: &str, steps: usize) {
+pub fn show(run_store: &RunStore, name: &str, steps: usize) {
     if let Some((name, opens)) = library::all().find(|(known, _)| *known == name) {
-        return open(tank, name, opens, steps);
+        return open(run_store, name, opens, steps);
     }
 
     // Some rules have a second recording, such as `replyAfterFsync.heartbeat`.
     let (rule, other) = name.split_once('.').unwrap_or((name, ""));
     match rule.parse::<Rule>() {
         Ok(rule) if other.chars().all(char::is_alphanumeric) => {
-            rules_panel::show(tank, name, rules_panel::without(rule), steps);
+            rules_panel::show(run_store, name, rules_panel::recording_title(rule), steps);
         }
         _ => {
             let names = all_of(names());
-            tank.notify(Tone::Trouble, say!("panel-example-unknown", name = clip(name, 40), names));
+            run_store.notify(NoticeKind::Error, say!("panel-example-unknown", name = clip(name, 40), names));
         }
     }
 }
 
 /// Opens an example at the given step.
-fn open(tank: &Tank, name: &'static str, opens: &Opens, steps: usize) {
-    tank.open_as(RunAuthor::Page, || match opens {
-        Opens::Figure | Opens::Retold(_) => {
-            let tank = tank.clone();
+fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: usize) {
+    run_store.open_as(RunAuthor::Page, || match opens {
+        ExampleSource::Figure | ExampleSource::ReportScenario(_) => {
+            let run_store = run_store.clone();
             spawn_local(async move {
                 let shown = figure(name).await.and_then(|document| {
-                    tank.open_as(RunAuthor::Page, || tank.open_document(&document))
+                    run_store
+                        .open_as(RunAuthor::Page, || run_store.open_document(&document))
                         .map_err(|error| error.to_string())
                 });
-                report(&tank, shown.map(|()| tank.name_example(name, steps)));
+                report_error(&run_store, shown.map(|()| run_store.name_example(name, steps)));
             });
         }
-        Opens::Without(rule) => {
-            rules_panel::show(tank, rule.name(), say!("panel-example", name).to_string(), steps);
+        ExampleSource::RuleOff(rule) => {
+            rules_panel::show(run_store, rule.name(), say!("panel-example", name).to_string(), steps);
         }
-        Opens::Reported(_, _, recording) => {
-            rules_panel::show(tank, recording, say!("panel-example", name).to_string(), steps);
+        ExampleSource::BugReport(_, _, recording) => {
+            rules_panel::show(run_store, recording, say!("panel-example", name).to_string(), steps);
         }
-        Opens::State(text) => {
-            report(tank, shorthand::open(tank, text).map(drop));
+        ExampleSource::State(text) => {
+            report_error(run_store, shorthand::open(run_store, text).map(drop));
         }
-        Opens::Sea(sea, every_ms) => {
-            let setup = at_sea(sea, *every_ms);
-            if begin::begin(tank, &Setup { seed: begin::fresh_seed(), ..setup }, Start::Empty) {
-                tank.run_for(ELECTED_US);
-                sea.schedules().for_each(|action| acts::act(tank, action));
-                tank.play();
+        ExampleSource::FaultPreset(sea, every_ms) => {
+            let setup = fault_preset_setup(sea, *every_ms);
+            if new_run::start_run(
+                run_store,
+                &Setup { seed: new_run::fresh_seed(), ..setup },
+                StartState::Empty,
+            ) {
+                run_store.run_for(ELECTED_US);
+                sea.schedules().for_each(|action| commands::dispatch_action(run_store, action));
+                run_store.play();
             }
         }
-        Opens::Links(preset) => {
-            if begin::begin(tank, &Setup::new(5, SEED), Start::Empty) {
-                tank.run_for(ELECTED_US);
-                acts::act(tank, Action::LinkPreset { preset: *preset });
-                tank.play();
+        ExampleSource::Links(preset) => {
+            if new_run::start_run(run_store, &Setup::new(5, SEED), StartState::Empty) {
+                run_store.run_for(ELECTED_US);
+                commands::dispatch_action(run_store, Action::LinkPreset { preset: *preset });
+                run_store.play();
             }
         }
     });
 }
 
 /// Returns the URL of a GitHub issue such as `etcd-io/etcd#7331`.
-fn address_of(report: &str) -> String {
+fn issue_url(report: &str) -> String {
     // GitHub redirects this URL for pull requests.
     format!("https://github.com/{}", report.replace('#', "/issues/"))
 }
 
 /// Lists the examples by group, each with a thumbnail.
 #[component]
-pub fn Examples() -> Html {
-    let (tank, page) = (use_tank(), use_page());
-    let pictures = use_pictures(&tank);
+pub fn ExamplesPanel() -> Html {
+    let (run_store, page) = (use_run_store(), use_page());
+    let pictures = use_thumbnails(&run_store);
 
-    let card = |(name, opens): &'static Example| {
-        let tank = tank.clone();
-        let onclick = move |_: MouseEvent| open(&tank, name, opens, 0);
+    let card = |(name, opens): &'static NamedExample| {
+        let run_store = run_store.clone();
+        let onclick = move |_: MouseEvent| open(&run_store, name, opens, 0);
         let source = match opens {
-            Opens::Reported(report, rule, _) => {
+            ExampleSource::BugReport(report, rule, _) => {
                 Some((*report, say!("panel-example-rule", rule = rule.title())))
             }
-            Opens::Retold(report) => Some((*report, say!("panel-example-correct"))),
+            ExampleSource::ReportScenario(report) => Some((*report, say!("panel-example-correct"))),
             _ => None,
         };
         html! {
@@ -117,7 +122,7 @@ pub fn Examples() -> Html {
                     <span class="example-picture" aria-hidden="true">{ pictures.read().0.get(name).cloned() }</span>
                 </button>
                 if let Some((report, note)) = source {
-                    <p class="example-source">{ note }{ " " }<a href={address_of(report)} target="_blank" rel="noopener">{ report }</a></p>
+                    <p class="example-source">{ note }{ " " }<a href={issue_url(report)} target="_blank" rel="noopener">{ report }</a></p>
                 }
             </li>
         }
@@ -136,10 +141,10 @@ pub fn Examples() -> Html {
     }
 }
 
-fn draw_experiments(page: &Page) -> Html {
+fn draw_experiments(page: &PageHandle) -> Html {
     let page = page.clone();
     html! {
-        <button type="button" class="example" data-do="experiments" onclick={move |_: MouseEvent| page.show(Screen::first_experiment())}>
+        <button type="button" class="example" data-do="experiments" onclick={move |_: MouseEvent| page.show(ScreenRoute::first_experiment())}>
             <b>{ say!("measure-example").into_html() }</b><span>{ say!("measure-about").into_html() }</span>
         </button>
     }

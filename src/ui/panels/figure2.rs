@@ -3,46 +3,46 @@
 
 mod source;
 
-use crate::explain::{because, decides};
+use crate::explain::{decides, describe_guard};
 use crate::i18n::say;
-use crate::learn::figure2::{Excerpt, PARTS, SOURCES, excerpts};
+use crate::learn::figure2::{PARTS, SOURCES, SourceExcerpt, excerpts};
 use crate::raft::{Rule, Rules};
 use crate::sim::{Action, Event};
-use crate::ui::acts;
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::sight::into_sight;
-use crate::ui::pieces::dialog::page_dialog;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_tank, use_view};
-use crate::ui::state::page::Page;
-use crate::ui::state::page_state::{Change, Open};
-use crate::ui::state::tank::{Selected, Tank};
-use source::Line;
+use crate::ui::browser::scrolling::scroll_into_view;
+use crate::ui::commands;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::{DialogKind, PageStateChange};
+use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::widgets::localized_html::IntoHtml;
+use source::RuleDecisionCount;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Changes the rules in force in the current run.
-pub fn set(tank: &Tank, off: Rules) {
-    acts::act(tank, Action::SetRules { off });
+pub fn set_rules(run_store: &RunStore, off: Rules) {
+    commands::dispatch_action(run_store, Action::SetRules { off });
 }
 
 /// Shows a rule in the figure, without leaving the screen.
-pub fn point_at(page: &Page, rule: Rule) {
-    page.dispatch(Change::Open(Open::Rule(rule)));
+pub fn open_rule_dialog(page: &PageHandle, rule: Rule) {
+    page.dispatch(PageStateChange::Open(DialogKind::Rule(rule)));
 }
 
-/// The dialog that [`point_at`] opens.
+/// The dialog that [`open_rule_dialog`] opens.
 #[component]
 pub fn RuleDialog() -> Html {
     let page = use_page();
-    let Some(Open::Rule(rule)) = page.open else { return html! {} };
-    page_dialog(&page, Open::Rule(rule), say!("figure2-title"), html! { <Figure2 {rule} /> })
+    let Some(DialogKind::Rule(rule)) = page.open else { return html! {} };
+    page_dialog(&page, DialogKind::Rule(rule), say!("figure2-title"), html! { <Figure2Panel {rule} /> })
 }
 
 #[derive(PartialEq, Properties)]
-pub struct Figure2Props {
+pub struct Figure2PanelProps {
     /// In a dialog, the rule that is open at first.
     #[prop_or_default]
     pub rule: Option<Rule>,
@@ -50,7 +50,7 @@ pub struct Figure2Props {
 
 /// The user's selection in the figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct Clicked {
+struct Figure2Selection {
     /// Whether the quiz is active, which asks for the rule that decided the last event.
     asks: bool,
     rule: Option<Rule>,
@@ -58,18 +58,20 @@ struct Clicked {
 
 /// Lists the rules of Figure 2, each with a switch and its count of decisions.
 #[component]
-pub fn Figure2(props: &Figure2Props) -> Html {
-    let tank = use_tank();
-    let clicked = use_state(|| Clicked { asks: false, rule: props.rule });
+pub fn Figure2Panel(props: &Figure2PanelProps) -> Html {
+    let run_store = use_run_store();
+    let clicked = use_state(|| Figure2Selection { asks: false, rule: props.rule });
     let in_dialog = props.rule.is_some();
-    let known = use_mut_ref(source::Decided::default);
-    let view = use_view(move |tank| (source::decided(tank, &mut known.borrow_mut()), tank.rules()));
+    let known = use_mut_ref(source::RuleDecisionCounts::default);
+    let view = use_view(move |run_store| {
+        (source::count_decisions(run_store, &mut known.borrow_mut()), run_store.rules())
+    });
     let (decided, rules) = &*view;
 
-    let about = decided.decisive.and_then(|id| tank.event(id));
-    let ask = clone!([clicked, asks = !clicked.asks, tank], move |_: MouseEvent| {
-        tank.pause();
-        clicked.set(Clicked { asks, rule: None });
+    let about = decided.decisive.and_then(|id| run_store.event(id));
+    let ask = clone!([clicked, asks = !clicked.asks, run_store], move |_: MouseEvent| {
+        run_store.pause();
+        clicked.set(Figure2Selection { asks, rule: None });
     });
 
     let row = |rule: Rule| {
@@ -77,15 +79,16 @@ pub fn Figure2(props: &Figure2Props) -> Html {
         let lit = !clicked.asks && line.last.back().is_some() && line.last.back() == decided.last.as_ref();
         let open = clicked.rule == Some(rule);
         let click = clone!([clicked, now = *clicked], move |_: MouseEvent| clicked
-            .set(Clicked { rule: (!open).then_some(rule), ..now }));
-        let switch = clone!([tank], move |_: yew::Event| set(&tank, tank.rules().set(rule, !on)));
+            .set(Figure2Selection { rule: (!open).then_some(rule), ..now }));
+        let switch =
+            clone!([run_store], move |_: yew::Event| set_rules(&run_store, run_store.rules().set(rule, !on)));
 
         html! {
             <li key={rule.name()} class={classes!(lit.then_some("lit"), (!on).then_some("is-off"))} data-line={rule.name()}>
                 <input type="checkbox" checked={on} onchange={switch} aria-label={say!("figure2-switch", rule = rule.title()).to_string()} />
                 <button type="button" onclick={click} aria-expanded={open.to_string()}>{ rule.title().into_html() }</button>
                 <span class="count">{ say!("figure2-count", decided = line.decided, mattered = line.mattered).into_html() }</span>
-                if open && !clicked.asks { { firings(&tank, line, rule, in_dialog) }<Rust {rule} /> }
+                if open && !clicked.asks { { draw_recent_decisions(&run_store, line, rule, in_dialog) }<RuleSourceCode {rule} /> }
             </li>
         }
     };
@@ -94,7 +97,7 @@ pub fn Figure2(props: &Figure2Props) -> Html {
         <@{if in_dialog { "div" } else { "details" }} class="figure2">
             if !in_dialog { <summary>{ say!("figure2-title").into_html() }</summary> }
             <p>{ say!("figure2-note") }{ " " }<button type="button" class="button small" data-do="which-rule" aria-pressed={clicked.asks.to_string()} aria-disabled={about.is_none().to_string()} onclick={ask}>{ say!("figure2-ask").into_html() }</button></p>
-            if let Some(event) = about.filter(|_| clicked.asks) { { question(&tank, &event, clicked.rule) } }
+            if let Some(event) = about.filter(|_| clicked.asks) { { draw_quiz(&run_store, &event, clicked.rule) } }
             { for PARTS.iter().map(|(part, rules)| html! {
                 <section key={*part}>
                     <h3>{ say!("figure2-part", part = *part).into_html() }</h3>
@@ -106,8 +109,8 @@ pub fn Figure2(props: &Figure2Props) -> Html {
 }
 
 /// Draws the quiz about `event`, and whether the clicked rule is the right answer.
-fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
-    let what = tank.sentence(event).text;
+fn draw_quiz(run_store: &RunStore, event: &Event, clicked: Option<Rule>) -> Html {
+    let what = run_store.sentence(event).text;
     let right = clicked.map(|rule| decides(event, rule));
     html! {
         <p class="reply" role="status">
@@ -119,12 +122,17 @@ fn question(tank: &Tank, event: &Event, clicked: Option<Rule>) -> Html {
 
 /// Lists a rule's latest decisions. In a dialog they are not clickable, since it would cover the details
 /// panel.
-fn firings(tank: &Tank, line: &Line, rule: Rule, in_dialog: bool) -> Html {
-    let events = line.last.iter().rev().filter_map(|id| tank.event(*id));
+fn draw_recent_decisions(
+    run_store: &RunStore,
+    line: &RuleDecisionCount,
+    rule: Rule,
+    in_dialog: bool,
+) -> Html {
+    let events = line.last.iter().rev().filter_map(|id| run_store.event(*id));
     let shown = events.filter_map(|event| {
-        let why = because(event.guards.iter().find(|guard| guard.rule == rule)?);
-        let (tank, id) = (tank.clone(), event.id);
-        let onclick = move |_: MouseEvent| tank.select(Some(Selected::Event(id)));
+        let why = describe_guard(event.guards.iter().find(|guard| guard.rule == rule)?);
+        let (run_store, id) = (run_store.clone(), event.id);
+        let onclick = move |_: MouseEvent| run_store.select(Some(SelectedItem::Event(id)));
         Some(html! { <li key={id.0}><button type="button" disabled={in_dialog} {onclick}>{ say!("figure2-firing", server = event.server.map_or_else(String::new, |id| id.to_string()), why).into_html() }</button></li> })
     });
     let shown: Vec<Html> = shown.collect();
@@ -134,7 +142,7 @@ fn firings(tank: &Tank, line: &Line, rule: Rule, in_dialog: bool) -> Html {
 }
 
 /// Fetches the source of the functions that apply `rule`, each with its file name.
-async fn functions(rule: Rule) -> Result<Vec<(&'static str, Excerpt)>, String> {
+async fn fetch_excerpts(rule: Rule) -> Result<Vec<(&'static str, SourceExcerpt)>, String> {
     let mut found = Vec::new();
     for file in SOURCES {
         found.extend(excerpts(&fetch::text(file).await?, rule).into_iter().map(|excerpt| (file, excerpt)));
@@ -143,21 +151,24 @@ async fn functions(rule: Rule) -> Result<Vec<(&'static str, Excerpt)>, String> {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct RustProps {
+struct RuleSourceCodeProps {
     rule: Rule,
 }
 
 /// Shows the Rust code that applies a rule, with the deciding line marked.
 #[component]
-fn Rust(props: &RustProps) -> Html {
+fn RuleSourceCode(props: &RuleSourceCodeProps) -> Html {
     let found = use_state(|| Ok(Vec::new()));
     let setter = found.setter();
-    use_effect_with(props.rule, move |&rule| spawn_local(async move { setter.set(functions(rule).await) }));
+    use_effect_with(props.rule, move |&rule| {
+        spawn_local(async move { setter.set(fetch_excerpts(rule).await) })
+    });
     // Scroll into view only once the code has loaded and the row has its full height.
-    let place = use_element((*found).clone(), |code: Element| code.parent_element().inspect(into_sight));
+    let place =
+        use_element((*found).clone(), |code: Element| code.parent_element().inspect(scroll_into_view));
 
     let line = |(text, decides): &(String, bool)| html! { <>if *decides { <mark>{ text }</mark> } else { { text } }{ "\n" }</> };
-    let function = |(file, excerpt): &(&str, Excerpt)| {
+    let function = |(file, excerpt): &(&str, SourceExcerpt)| {
         html! { <><code>{ format!("crates/raft/src/{file}:{}", excerpt.line) }</code><pre lang="en">{ for excerpt.lines.iter().map(line) }</pre></> }
     };
     match &*found {

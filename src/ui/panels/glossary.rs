@@ -2,11 +2,11 @@
 
 use crate::i18n::say;
 use crate::questions::TERMS;
-use crate::ui::pieces::dialog::page_dialog;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::pieces::term::{meaning, name};
-use crate::ui::state::context::use_page;
-use crate::ui::state::page_state::Open;
+use crate::ui::state::hooks::use_page;
+use crate::ui::state::page_state::DialogKind;
+use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::widgets::glossary_tooltip::{definition, name};
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The list of all terms.
@@ -18,10 +18,10 @@ pub fn GlossaryDialog() -> Html {
             <p class="faint">{ say!("term-glossary-about").into_html() }</p>
             <dl class="glossary">
                 { for TERMS.iter().map(|term| html! {
-                    <div key={*term}><dt>{ name(term).into_html() }</dt><dd>{ meaning(term) }</dd></div>
+                    <div key={*term}><dt>{ name(term).into_html() }</dt><dd>{ definition(term) }</dd></div>
                 }) }
             </dl>
         </>
     };
-    page_dialog(&page, Open::Glossary, say!("term-glossary"), terms)
+    page_dialog(&page, DialogKind::Glossary, say!("term-glossary"), terms)
 }

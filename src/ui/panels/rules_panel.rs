@@ -2,20 +2,20 @@
 //! a recording of the failure.
 
 use crate::check::Property;
-use crate::i18n::{Said, all, say};
-use crate::learn::broken::costs_only_availability;
+use crate::i18n::{LocalizedText, all, say};
+use crate::learn::broken_rules::costs_only_availability;
 use crate::raft::{Rule, Rules};
 use crate::timeline::Recording;
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::figure2::{Figure2, set};
-use crate::ui::pieces::fields::bind;
-use crate::ui::pieces::notices::report;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::pieces::term::explained;
-use crate::ui::state::context::{use_store, use_tank, use_view};
+use crate::ui::panels::figure2::{Figure2Panel, set_rules};
+use crate::ui::state::hooks::{use_run_store, use_store, use_view};
+use crate::ui::state::run_store::RunStore;
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::tank::Tank;
+use crate::ui::widgets::fields::bind;
+use crate::ui::widgets::glossary_tooltip::with_tooltips;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::report_error;
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -26,7 +26,7 @@ const FOLDER: &str = "broken";
 
 /// A row of the index of recordings that show what breaks without each rule.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct Row {
+pub struct RuleIndexEntry {
     /// The file of the recording; a harmless rule has none.
     pub recording: Option<String>,
     pub rule: Rule,
@@ -50,7 +50,7 @@ impl RuleRisk {
     }
 
     /// Returns the risk's name for headings and titles.
-    pub fn name(self) -> Said {
+    pub fn name(self) -> LocalizedText {
         match self {
             RuleRisk::Violation(property) => property.name(),
             RuleRisk::Availability => say!("lab-availability"),
@@ -58,7 +58,7 @@ impl RuleRisk {
     }
 }
 
-impl Row {
+impl RuleIndexEntry {
     /// Returns `None` for a harmless rule.
     pub fn risk(&self) -> Option<RuleRisk> {
         if costs_only_availability(self.rule) {
@@ -69,7 +69,7 @@ impl Row {
     }
 
     /// Describes the recording or, for a harmless rule, why nothing breaks.
-    pub fn story(&self) -> Said {
+    pub fn description(&self) -> LocalizedText {
         let file = self.recording.as_deref().and_then(|file| file.strip_suffix(".json"));
         say!("recording-without-rule", recording = file.unwrap_or(self.rule.name()).replace('.', "-"))
     }
@@ -79,7 +79,7 @@ impl Row {
 #[derive(Clone, Default)]
 struct RulesStore {
     /// `None` until it is fetched.
-    index: Option<Result<Rc<Vec<Row>>, String>>,
+    index: Option<Result<Rc<Vec<RuleIndexEntry>>, String>>,
     search: String,
 }
 
@@ -87,7 +87,7 @@ struct RulesStore {
 fn load_index(store: &StoreRef<RulesStore>) {
     if !matches!(store.read().index, Some(Ok(_))) {
         spawn_local(clone!([store], async move {
-            let index = rows().await;
+            let index = fetch_index().await;
             store.update(|state| state.index = Some(index));
         }));
     }
@@ -97,9 +97,9 @@ fn load_index(store: &StoreRef<RulesStore>) {
 ///
 /// # Errors
 /// A message, if the index can't be fetched or parsed.
-pub async fn rows() -> Result<Rc<Vec<Row>>, String> {
+pub async fn fetch_index() -> Result<Rc<Vec<RuleIndexEntry>>, String> {
     let text = fetch::text(&format!("{FOLDER}/index.json")).await?;
-    let rows = serde_json::from_str::<Vec<Row>>(&text);
+    let rows = serde_json::from_str::<Vec<RuleIndexEntry>>(&text);
     rows.map(Rc::new).map_err(|why| say!("panel-rules-unreadable", why = why.to_string()).into())
 }
 
@@ -113,30 +113,30 @@ pub async fn recording(file: &str) -> Result<Recording, String> {
 }
 
 /// Fetches the recording of that name and shows it at the given step.
-pub fn show(tank: &Tank, name: &str, title: String, steps: usize) {
-    let (tank, name) = (tank.clone(), name.to_owned());
+pub fn show(run_store: &RunStore, name: &str, title: String, steps: usize) {
+    let (run_store, name) = (run_store.clone(), name.to_owned());
     spawn_local(async move {
-        let shown = recording(&format!("{name}.json"))
-            .await
-            .and_then(|recording| tank.present_from(recording, title, 0).map_err(|error| error.to_string()));
-        report(&tank, shown.map(|()| tank.name_example(&name, steps)));
+        let shown = recording(&format!("{name}.json")).await.and_then(|recording| {
+            run_store.present_from(recording, title, 0).map_err(|error| error.to_string())
+        });
+        report_error(&run_store, shown.map(|()| run_store.name_example(&name, steps)));
     });
 }
 
 /// Returns the title of the recording in which `rule` is off.
-pub fn without(rule: Rule) -> String {
+pub fn recording_title(rule: Rule) -> String {
     say!("panel-without-rule", rule = rule.title()).into()
 }
 
 /// A button in the header that counts the disabled rules, and switches them all back on.
 #[component]
-pub fn RulesOff() -> Html {
-    let tank = use_tank();
-    let off = use_view(|tank| tank.rules().off().map(Rule::name).collect::<Vec<_>>());
+pub fn RulesOffButton() -> Html {
+    let run_store = use_run_store();
+    let off = use_view(|run_store| run_store.rules().off().map(Rule::name).collect::<Vec<_>>());
     if off.is_empty() {
         return html! {};
     }
-    let onclick = move |_: MouseEvent| set(&tank, Rules::ALL_ON);
+    let onclick = move |_: MouseEvent| set_rules(&run_store, Rules::ALL_ON);
     html! {
         <button type="button" class="button small rules-off" {onclick} title={say!("panel-rules-off-hint", rules = all(off.iter().copied())).to_string()}>
             { say!("panel-rules-off", count = off.len()).into_html() }
@@ -147,18 +147,18 @@ pub fn RulesOff() -> Html {
 /// Lists the rules, grouped by the property that each protects.
 #[component]
 pub fn RulesPanel() -> Html {
-    let tank = use_tank();
-    let store = use_store(tank.store::<RulesStore>());
+    let run_store = use_run_store();
+    let store = use_store(run_store.store::<RulesStore>());
     use_effect_with((), clone!([store], move |()| load_index(&store)));
     let RulesStore { index, search: wanted } = store.read().clone();
-    let off = use_view(Tank::rules);
+    let off = use_view(RunStore::rules);
     let onsearch = bind(&store, |state, text| state.search = text);
 
     let rows = index.clone().and_then(Result::ok).unwrap_or_default();
     let words: Vec<String> = wanted.to_lowercase().split_whitespace().map(str::to_owned).collect();
     let mut shown = groups(&rows);
     shown.retain_mut(|(group, rules)| {
-        rules.retain(|rule| fits(*rule, group, &words));
+        rules.retain(|rule| matches_search(*rule, group, &words));
         !rules.is_empty()
     });
     let count: usize = shown.iter().map(|(_, rules)| rules.len()).sum();
@@ -167,8 +167,8 @@ pub fn RulesPanel() -> Html {
     html! {
         <div class="options-panel rules">
             <p class="warning">{ say!("panel-rules-note").into_html() }</p>
-            <RulesOff />
-            <Figure2 />
+            <RulesOffButton />
+            <Figure2Panel />
             if let Some(Err(sentence)) = &index {
                 <p class="trouble" role="alert">{ sentence }{ " " }<button type="button" class="button small" onclick={reload}>{ say!("panel-try-again").into_html() }</button></p>
             }
@@ -180,7 +180,7 @@ pub fn RulesPanel() -> Html {
             <div>{ for shown.into_iter().map(|(group, rules)| html! {
                 <fieldset key={group.clone()} class="options">
                     <legend>{ group }</legend>
-                    <div>{ for rules.into_iter().map(|rule| rule_row(&tank, rule, *off, &rows)) }</div>
+                    <div>{ for rules.into_iter().map(|rule| rule_row(&run_store, rule, *off, &rows)) }</div>
                 </fieldset>
             }) }</div>
         </div>
@@ -188,8 +188,8 @@ pub fn RulesPanel() -> Html {
 }
 
 /// Groups the rules by what breaks without them. Rules without a known risk come last.
-fn groups(rows: &[Row]) -> Vec<(String, Vec<Rule>)> {
-    let risk_of = |rule: Rule| rows.iter().find(|row| row.rule == rule).and_then(Row::risk);
+fn groups(rows: &[RuleIndexEntry]) -> Vec<(String, Vec<Rule>)> {
+    let risk_of = |rule: Rule| rows.iter().find(|row| row.rule == rule).and_then(RuleIndexEntry::risk);
     let of =
         |risk: Option<RuleRisk>| Rule::ALL.iter().copied().filter(|rule| risk_of(*rule) == risk).collect();
     let rest = if rows.is_empty() { say!("panel-rules-all") } else { say!("panel-rules-harmless") };
@@ -198,30 +198,31 @@ fn groups(rows: &[Row]) -> Vec<(String, Vec<Rule>)> {
 }
 
 /// Whether every search word occurs in the rule's name, texts or group.
-fn fits(rule: Rule, group: &str, words: &[String]) -> bool {
+fn matches_search(rule: Rule, group: &str, words: &[String]) -> bool {
     let (name, title, section, off) = (rule.name(), rule.title(), rule.section(), rule.off());
     let said = format!("{name} {title} {section} {off} {group}").to_lowercase();
     words.iter().all(|word| said.contains(word))
 }
 
-fn rule_row(tank: &Tank, rule: Rule, rules: Rules, rows: &Rc<Vec<Row>>) -> Html {
+fn rule_row(run_store: &RunStore, rule: Rule, rules: Rules, rows: &Rc<Vec<RuleIndexEntry>>) -> Html {
     let on = rules.is_on(rule);
     // Read the rules at the time of the click, since another may have been switched after this row was drawn.
-    let onchange = clone!([tank], move |_: Event| set(&tank, tank.rules().set(rule, !on)));
+    let onchange =
+        clone!([run_store], move |_: Event| set_rules(&run_store, run_store.rules().set(rule, !on)));
     html! {
         <div key={rule.name()} class={classes!("option", "flag", (!on).then_some("is-off"))} data-rule={rule.name()}>
             <label><input type="checkbox" name={rule.name()} checked={on} {onchange} /><span class="rule-title">{ rule.title().into_html() }</span></label>
-            <p><code>{ rule.name() }</code>{ " " }<span class="option-section">{ rule.section() }</span>{ " " }{ explained(say!("panel-rule-off", what = rule.off()), true) }</p>
+            <p><code>{ rule.name() }</code>{ " " }<span class="option-section">{ rule.section() }</span>{ " " }{ with_tooltips(say!("panel-rule-off", what = rule.off()), true) }</p>
             if !on && rows.iter().any(|row| row.rule == rule && row.recording.is_some()) {
                 <p class="warning">{ say!("panel-rule-needs-faults").into_html() }</p>
             }
             <div>{ for rows.iter().filter(|row| row.rule == rule).map(|row| {
-                let Some(file) = row.recording.clone() else { return html! { <p>{ row.story().into_html() }</p> } };
-                let (tank, key) = (tank.clone(), file.clone());
+                let Some(file) = row.recording.clone() else { return html! { <p>{ row.description().into_html() }</p> } };
+                let (run_store, key) = (run_store.clone(), file.clone());
                 let name = file.trim_end_matches(".json").to_owned();
-                let onclick = move |_: MouseEvent| show(&tank, &name, without(rule), 0);
+                let onclick = move |_: MouseEvent| show(&run_store, &name, recording_title(rule), 0);
                 html! {
-                    <p key={key} class="rule-story"><button type="button" class="button small" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>{ " " }{ row.story() }</p>
+                    <p key={key} class="rule-story"><button type="button" class="button small" {onclick} aria-label={say!("panel-show-rule", rule = rule.name()).to_string()}>{ say!("panel-show-me").into_html() }</button>{ " " }{ row.description() }</p>
                 }
             }) }</div>
         </div>

@@ -1,20 +1,20 @@
 //! The search panel. The user types or picks a goal, and a worker searches the state space for a run that
 //! reaches it.
 
-use crate::check::goal::{Goal, GoalError};
+use crate::check::goal::{Goal, GoalParseError};
 use crate::i18n::{self, say};
 use crate::raft::Rule;
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::hunt_panel::HuntPanel;
-use crate::ui::pieces::fields::{NumberField, bind, on_submit};
-use crate::ui::pieces::notices::report;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_store, use_tank, use_view};
-use crate::ui::state::tank::Tank;
-use crate::ui::work::desk;
-use crate::ui::work::desk::Task;
-use crate::ui::work::jobs::{Job, Wanted};
-use crate::ui::work::news::{Found, News};
+use crate::ui::jobs::job_manager;
+use crate::ui::jobs::job_manager::JobStatus;
+use crate::ui::jobs::job_runner::{SearchRequest, WorkerJob};
+use crate::ui::jobs::job_update::{JobUpdate, SearchJobResult};
+use crate::ui::panels::fuzz_panel::FuzzPanel;
+use crate::ui::state::hooks::{use_run_store, use_store, use_view};
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::fields::{NumberField, bind, on_submit};
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::report_error;
 use yew::prelude::*;
 
 /// The predefined goals: each one's name in the catalogue, and its text in the goal language.
@@ -70,23 +70,23 @@ const RATE_MS_MIN: f64 = 1000.0;
 
 /// The search form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
-struct Form {
+struct SearchForm {
     goal: String,
-    here: bool,
+    from_current_state: bool,
     /// Whether a search step is a single message rather than a whole RPC.
-    messages: bool,
+    step_per_message: bool,
     /// The text of each numeric field, in the order of [`NUMBERS`].
     numbers: [String; NUMBERS.len()],
 }
 
-impl Default for Form {
-    fn default() -> Form {
+impl Default for SearchForm {
+    fn default() -> SearchForm {
         let numbers = NUMBERS.map(|(.., default)| default.to_string());
-        Form { goal: GOALS[0].1.into(), here: false, messages: false, numbers }
+        SearchForm { goal: GOALS[0].1.into(), from_current_state: false, step_per_message: false, numbers }
     }
 }
 
-impl Form {
+impl SearchForm {
     /// Returns the field with index `at` in [`NUMBERS`].
     fn field(&self, at: usize) -> NumberField<'_> {
         let (name, min, max, _) = NUMBERS[at];
@@ -95,18 +95,22 @@ impl Form {
     }
 
     /// Starts the search, or returns a message if the form is invalid.
-    fn start(&self, tank: &Tank) -> Result<(), String> {
-        let goal: Goal = self.goal.parse().map_err(|error: GoalError| error.to_string())?;
-        let servers = if self.here { tank.server_count() } else { self.field(SERVERS).parse()? as u8 };
+    fn start(&self, run_store: &RunStore) -> Result<(), String> {
+        let goal: Goal = self.goal.parse().map_err(|error: GoalParseError| error.to_string())?;
+        let servers = if self.from_current_state {
+            run_store.server_count()
+        } else {
+            self.field(SERVERS).parse()? as u8
+        };
         goal.fits(servers)?;
         goal.fits_search()?;
 
-        let wanted = Wanted {
+        let wanted = SearchRequest {
             goal: self.goal.clone(),
-            from: self.here.then(|| tank.recording()),
+            from: self.from_current_state.then(|| run_store.recording()),
             servers,
-            rules_off: tank.rules(),
-            messages: self.messages,
+            rules_off: run_store.rules(),
+            messages: self.step_per_message,
             terms: self.field(TERMS).parse()?.into(),
             entries: self.field(ENTRIES).parse()?.into(),
             restarts: self.field(RESTARTS).parse()? as u8,
@@ -115,7 +119,7 @@ impl Form {
             memory_mb: self.field(MEMORY).parse()?,
             state: None,
         };
-        desk::start(tank, Job::Search(wanted));
+        job_manager::start(run_store, WorkerJob::Search(wanted));
         Ok(())
     }
 }
@@ -126,55 +130,54 @@ pub fn goals() -> impl Iterator<Item = String> {
 }
 
 /// Searches for the predefined goal with index `at`, using the form's current limits.
-pub fn look_for(tank: &Tank, at: usize) {
+pub fn search_preset_goal(run_store: &RunStore, at: usize) {
     let Some((_, goal)) = GOALS.get(at) else { return };
-    let store = tank.store::<Form>();
+    let store = run_store.store::<SearchForm>();
     store.update(|form| form.goal = (*goal).to_owned());
 
     let form = store.read().clone();
-    report(tank, form.start(tank));
+    report_error(run_store, form.start(run_store));
 }
 
 /// The search form with its progress and result, followed by the fuzzing panel.
 #[component]
 pub fn SearchPanel() -> Html {
-    let tank = use_tank();
-    let store = use_store(tank.store::<Form>());
+    let run_store = use_run_store();
+    let store = use_store(run_store.store::<SearchForm>());
     let form = store.read().clone();
 
     let trouble = use_state_eq(String::new);
     use_effect_with(form.clone(), clone!([trouble], move |_| trouble.set(String::new())));
 
-    let task = use_view(desk::task);
-    let off = use_view(|tank| tank.rules().off().map(Rule::name).collect::<Vec<_>>());
-    let rules = use_view(Tank::rules);
+    let task = use_view(job_manager::job_status);
+    let off = use_view(|run_store| run_store.rules().off().map(Rule::name).collect::<Vec<_>>());
+    let rules = use_view(RunStore::rules);
 
     // Hide a result that was found under other rules.
     let search = task.as_ref().as_ref().filter(|task| match &*task.job {
-        Job::Search(wanted) => task.result.is_none() || wanted.rules_off == *rules,
+        WorkerJob::Search(wanted) => task.result.is_none() || wanted.rules_off == *rules,
         _ => false,
     });
     let busy = search.is_some_and(|task| task.result.is_none());
 
-    let field = |set: fn(&mut Form, String)| bind::<_, InputEvent>(&store, set);
+    let field = |set: fn(&mut SearchForm, String)| bind::<_, InputEvent>(&store, set);
     let pick = bind(&store, |form, at| {
         if let Some((_, goal)) = at.parse().ok().and_then(|at: usize| GOALS.get(at)) {
             form.goal = (*goal).to_owned();
         }
     });
-    let onsubmit = on_submit(
-        clone!([tank, form, trouble], move || trouble.set(form.start(&tank).err().unwrap_or_default()))
-    );
-    let cancel = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
+    let onsubmit = on_submit(clone!([run_store, form, trouble], move || trouble
+        .set(form.start(&run_store).err().unwrap_or_default())));
+    let cancel = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
     let set_granularity = bind(&store, |form, granularity| {
-        form.messages = granularity == "message";
-        form.numbers[HELD] = if form.messages { HELD_BY_MESSAGE } else { HELD_BY_RPC }.to_string();
+        form.step_per_message = granularity == "message";
+        form.numbers[HELD] = if form.step_per_message { HELD_BY_MESSAGE } else { HELD_BY_RPC }.to_string();
     });
 
     let picked = GOALS.iter().position(|(_, goal)| *goal == form.goal);
     let error = form.goal.parse::<Goal>().err();
     // The current state already fixes the number of servers.
-    let first_number = if form.here { TERMS } else { SERVERS };
+    let first_number = if form.from_current_state { TERMS } else { SERVERS };
 
     html! {
         <>
@@ -190,17 +193,17 @@ pub fn SearchPanel() -> Html {
                     <input class="field mono" type="text" name="goal" value={form.goal.clone()} oninput={field(|form, text| form.goal = text)}
                         autocomplete="off" autocapitalize="off" spellcheck="false" aria-invalid={error.is_some().to_string()} aria-describedby="goal-error" />
                 </label>
-                <div id="goal-error" role="status">{ for error.map(|error| place(&form.goal, &error)) }</div>
+                <div id="goal-error" role="status">{ for error.map(|error| draw_goal_error(&form.goal, &error)) }</div>
                 <div class="group" role="radiogroup" aria-label={say!("panel-search-from").to_string()}>
-                    <label class="check"><input type="radio" name="from" value="empty" checked={!form.here} oninput={field(|form, _| form.here = false)} />{ say!("panel-search-fresh", servers = form.numbers[SERVERS].trim()) }</label>
-                    <label class="check"><input type="radio" name="from" value="here" checked={form.here} oninput={field(|form, _| form.here = true)} />{ say!("panel-search-here") }</label>
+                    <label class="check"><input type="radio" name="from" value="empty" checked={!form.from_current_state} oninput={field(|form, _| form.from_current_state = false)} />{ say!("panel-search-fresh", servers = form.numbers[SERVERS].trim()) }</label>
+                    <label class="check"><input type="radio" name="from" value="here" checked={form.from_current_state} oninput={field(|form, _| form.from_current_state = true)} />{ say!("panel-search-here") }</label>
                 </div>
                 <details>
                     <summary>{ say!("panel-search-limits").into_html() }</summary>
                     <label>{ say!("panel-search-grain") }
                         <select class="field" name="grain" onchange={set_granularity}>
-                            <option value="" selected={!form.messages}>{ say!("panel-search-grain-call").into_html() }</option>
-                            <option value="message" selected={form.messages}>{ say!("panel-search-grain-message").into_html() }</option>
+                            <option value="" selected={!form.step_per_message}>{ say!("panel-search-grain-call").into_html() }</option>
+                            <option value="message" selected={form.step_per_message}>{ say!("panel-search-grain-message").into_html() }</option>
                         </select>
                     </label>
                     <div class="setup-grid">
@@ -214,15 +217,15 @@ pub fn SearchPanel() -> Html {
                 </div>
             </form>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
-            <div>{ for search.map(|task| shown(&tank, task)) }</div>
+            <div>{ for search.map(|task| draw_search_status(&run_store, task)) }</div>
         </div>
-        <HuntPanel />
+        <FuzzPanel />
         </>
     }
 }
 
 /// Draws a parse error, and the goal with the offending character marked.
-fn place(goal: &str, error: &GoalError) -> Html {
+fn draw_goal_error(goal: &str, error: &GoalParseError) -> Html {
     let mut chars = goal.chars();
     let before: String = chars.by_ref().take(error.column.saturating_sub(1)).collect();
     let marked = chars.next().unwrap_or(' ').to_string();
@@ -237,30 +240,35 @@ fn place(goal: &str, error: &GoalError) -> Html {
 }
 
 /// Draws the progress or the result of a search.
-pub(super) fn shown(tank: &Tank, task: &Task) -> Html {
-    let Job::Search(wanted) = &*task.job else { return html! {} };
+pub(super) fn draw_search_status(run_store: &RunStore, task: &JobStatus) -> Html {
+    let WorkerJob::Search(wanted) = &*task.job else { return html! {} };
     let states = task.progress.states;
     let depth = task.progress.depth;
-    let seconds = task.since_ms / 1000.0;
-    let rate = if task.since_ms > RATE_MS_MIN { (states as f64 / seconds) as u64 } else { 0 };
+    let seconds = task.elapsed_ms / 1000.0;
+    let rate = if task.elapsed_ms > RATE_MS_MIN { (states as f64 / seconds) as u64 } else { 0 };
 
     match task.result.as_deref() {
         None => html! {
             <p class="search-progress" data-progress={states.to_string()}>{ say!("panel-search-progress", states, depth, rate).into_html() }</p>
         },
-        Some(News::Found(found)) => found_html(tank, wanted, found, rate),
-        Some(News::NotFound(sentence)) => html! { <p role="status" class="search-result">{ sentence }</p> },
-        Some(News::Failed(sentence)) => html! { <p role="alert" class="trouble">{ sentence }</p> },
+        Some(JobUpdate::Found(found)) => draw_found_run(run_store, wanted, found, rate),
+        Some(JobUpdate::NotFound(sentence)) => {
+            html! { <p role="status" class="search-result">{ sentence }</p> }
+        }
+        Some(JobUpdate::Failed(sentence)) => html! { <p role="alert" class="trouble">{ sentence }</p> },
         Some(_) => html! {},
     }
 }
 
-fn found_html(tank: &Tank, wanted: &Wanted, found: &Found, rate: u64) -> Html {
+fn draw_found_run(run_store: &RunStore, wanted: &SearchRequest, found: &SearchJobResult, rate: u64) -> Html {
     let steps = found.marks.len();
     let goal = wanted.state.as_ref().unwrap_or(&wanted.goal).clone();
     let title = say!("panel-search-title", shortest = found.states.is_some(), goal).to_string();
-    let onclick = clone!([tank, found], move |_: MouseEvent| {
-        report(&tank, tank.present(found.recording.clone(), title.clone(), found.marks.clone(), found.from));
+    let onclick = clone!([run_store, found], move |_: MouseEvent| {
+        report_error(
+            &run_store,
+            run_store.present(found.recording.clone(), title.clone(), found.marks.clone(), found.from),
+        );
     });
 
     html! {

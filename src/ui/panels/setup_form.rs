@@ -1,42 +1,42 @@
 //! The form that sets up a new run. Its fields correspond to the parameters of the page's URL.
 
 use crate::i18n::say;
-use crate::sim::{Options, Setup};
-use crate::timeline::Start;
+use crate::sim::{Setup, SimOptions};
+use crate::timeline::StartState;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::options_panel::{option_rows, presets};
-use crate::ui::pieces::dialog::page_dialog;
-use crate::ui::pieces::fields::{on_submit, value_of};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::runs::begin;
-use crate::ui::state::context::{use_page, use_tank};
-use crate::ui::state::page_state::{Change, Open};
-use crate::ui::state::setup::options;
-use crate::ui::state::setup::url;
+use crate::ui::runs::new_run;
+use crate::ui::state::hooks::{use_page, use_run_store};
+use crate::ui::state::page_state::{DialogKind, PageStateChange};
+use crate::ui::state::setup::option_presets;
+use crate::ui::state::setup::url_query;
+use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The texts in the fields, by the options' names.
 #[derive(Clone, Debug, PartialEq)]
-struct Fields(Vec<(&'static str, String)>);
+struct SetupFormFields(Vec<(&'static str, String)>);
 
-impl Fields {
-    fn of(setup: &Setup, start: &Start) -> Fields {
+impl SetupFormFields {
+    fn of(setup: &Setup, start: &StartState) -> SetupFormFields {
         let mut fields = vec![
             ("servers", setup.servers.to_string()),
             ("seed", setup.seed.to_string()),
             ("state", start.shorthand().unwrap_or_default().into()),
             ("off", setup.rules_off.off().map(crate::raft::Rule::name).collect::<Vec<_>>().join(",")),
         ];
-        fields.extend(options::rows().map(|row| (row.name, row.get(&setup.options))));
-        Fields(fields)
+        fields.extend(option_presets::rows().map(|row| (row.name, row.get(&setup.options))));
+        SetupFormFields(fields)
     }
 
     fn get(&self, name: &str) -> &str {
         self.0.iter().find(|(it, _)| *it == name).map_or("", |(_, value)| value)
     }
 
-    fn with(&self, name: &str, value: String) -> Fields {
+    fn with(&self, name: &str, value: String) -> SetupFormFields {
         let mut fields = self.clone();
         if let Some((_, it)) = fields.0.iter_mut().find(|(it, _)| *it == name) {
             *it = value;
@@ -45,7 +45,7 @@ impl Fields {
     }
 
     /// Parses the fields into a setup, with any validation errors.
-    fn read(&self) -> url::Wanted {
+    fn read(&self) -> url_query::UrlQuery {
         let pairs = self.0.iter().filter(|(name, value)| match *name {
             "state" | "off" => !value.trim().is_empty(),
             // An initial state determines the number of servers.
@@ -54,8 +54,8 @@ impl Fields {
         });
 
         let query: Vec<String> =
-            pairs.map(|(name, value)| format!("{name}={}", url::encode(value))).collect();
-        url::parse(&query.join("&"))
+            pairs.map(|(name, value)| format!("{name}={}", url_query::encode(value))).collect();
+        url_query::parse(&query.join("&"))
     }
 }
 
@@ -63,17 +63,17 @@ impl Fields {
 #[component]
 pub fn SetupDialog() -> Html {
     let page = use_page();
-    page_dialog(&page, Open::Setup, say!("panel-setup"), html! { <SetupForm /> })
+    page_dialog(&page, DialogKind::Setup, say!("panel-setup"), html! { <SetupForm /> })
 }
 
 #[component]
 fn SetupForm() -> Html {
     let page = use_page();
-    let tank = use_tank();
+    let run_store = use_run_store();
     let fields = use_state(|| {
-        let recording = tank.recording();
+        let recording = run_store.recording();
         // Start from the current options, which the user may have changed during the run.
-        Fields::of(&Setup { options: tank.options(), ..recording.setup }, &recording.start)
+        SetupFormFields::of(&Setup { options: run_store.options(), ..recording.setup }, &recording.start)
     });
     let wanted = Rc::new(fields.read());
 
@@ -81,19 +81,20 @@ fn SetupForm() -> Html {
         Callback::from(clone!([fields], move |(name, value): (&'static str, String)| fields
             .set(fields.with(name, value))));
     let set = |name: &'static str| change.reform(move |event: Event| (name, value_of(&event)));
-    let preset = Callback::from(clone!([fields, setup = wanted.setup.clone()], move |options: Options| {
-        fields.set(Fields::of(&Setup { options, ..setup.clone() }, &Start::Empty));
-    }));
+    let preset =
+        Callback::from(clone!([fields, setup = wanted.setup.clone()], move |options: SimOptions| {
+            fields.set(SetupFormFields::of(&Setup { options, ..setup.clone() }, &StartState::Empty));
+        }));
     let dice = clone!([fields], move |_: MouseEvent| fields
-        .set(fields.with("seed", begin::fresh_seed().to_string())));
+        .set(fields.with("seed", new_run::fresh_seed().to_string())));
 
     let onsubmit = on_submit(clone!([wanted], move || {
-        if wanted.troubles.is_empty() && begin::begin(&tank, &wanted.setup, wanted.start.clone()) {
-            page.dispatch(Change::Close(Open::Setup));
+        if wanted.errors.is_empty() && new_run::start_run(&run_store, &wanted.setup, wanted.start.clone()) {
+            page.dispatch(PageStateChange::Close(DialogKind::Setup));
         }
     }));
 
-    let bad = !wanted.troubles.is_empty();
+    let bad = !wanted.errors.is_empty();
     html! {
         <form class="setup" {onsubmit}>
             <div class="group presets" role="group" aria-label={say!("panel-presets").to_string()}>
@@ -122,12 +123,12 @@ fn SetupForm() -> Html {
             </div>
             <div class="setup-end">
             <div aria-live="polite">
-                { for wanted.troubles.iter().map(|url::Trouble { name, value, why }| {
+                { for wanted.errors.iter().map(|url_query::QueryParameterError { name, value, why }| {
                     let (name, value, why) = (name.clone(), value.clone(), why.clone());
                     html! { <p key={name.clone()} class="trouble">{ say!("panel-setup-trouble", name, value, why).into_html() }</p> }
                 }) }
                 { crate::ui::panels::options_panel::warnings(&wanted.setup.options) }
-                if let Start::State(state) = &wanted.start { { crate::ui::panels::shorthand::reasons(state) } }
+                if let StartState::State(state) = &wanted.start { { crate::ui::panels::shorthand::draw_objections(state) } }
             </div>
             <button type="submit" class="button primary" aria-disabled={bad.to_string()}
                 title={say!("panel-setup-start-hint", bad).to_string()}>{ say!("panel-setup-start").into_html() }</button>

@@ -2,19 +2,19 @@
 
 mod source;
 
-use crate::i18n::{Arg, Said, say};
-use crate::timeline::{Document, Opening};
+use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::timeline::{InitialPlayback, RunDocument};
 use crate::ui::browser::hooks::{clone, use_async};
-use crate::ui::browser::pack;
-use crate::ui::pieces::dialog::{page_dialog, use_still};
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::link_field::{LinkField, Made};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::runs::address;
-use crate::ui::runs::begin;
-use crate::ui::state::context::{use_page, use_page_view, use_tank};
-use crate::ui::state::page_state::Open;
-use source::{Shared, short_link};
+use crate::ui::browser::link_compression;
+use crate::ui::runs::address_bar;
+use crate::ui::runs::new_run;
+use crate::ui::state::hooks::{use_page, use_page_view, use_run_store};
+use crate::ui::state::page_state::DialogKind;
+use crate::ui::widgets::dialog::{page_dialog, use_paused};
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::link_field::{LinkField, ShareLinkStatus};
+use crate::ui::widgets::localized_html::IntoHtml;
+use source::{ShareableRun, short_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ use yew::prelude::*;
 #[component]
 pub fn ShareDialog() -> Html {
     let page = use_page();
-    page_dialog(&page, Open::Share, say!("panel-share"), html! { <ShareForm /> })
+    page_dialog(&page, DialogKind::Share, say!("panel-share"), html! { <ShareForm /> })
 }
 
 /// A link for printouts: to the example's current step, or else to the page. A link to a user's own run is
@@ -30,12 +30,12 @@ pub fn ShareDialog() -> Html {
 #[component]
 pub fn PrintedLink() -> Html {
     let link = use_page_view(|_, page| short_link(page));
-    html! { <p class="printed-link">{ (*link).clone().unwrap_or_else(|| address::with_query("")) }</p> }
+    html! { <p class="printed-link">{ (*link).clone().unwrap_or_else(|| address_bar::with_query("")) }</p> }
 }
 
 /// The point of the run at which a shared link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum At {
+enum ShareStartPoint {
     /// The current step of a lesson or built-in recording, which a short link can name.
     Step,
     Here,
@@ -45,35 +45,37 @@ enum At {
 
 #[component]
 fn ShareForm() -> Html {
-    let tank = use_tank();
+    let run_store = use_run_store();
     // Capture the run before pausing it, so that a playing run also plays for the recipient.
     let page = use_page();
-    let shared = use_memo((), |()| source::shared(&page));
-    use_still(&tank);
+    let shared = use_memo((), |()| source::shareable_run(&page));
+    use_paused(&run_store);
 
     let at = use_state(|| match (&shared.step, shared.document.open.events) {
-        (Some(_), _) => At::Step,
-        (None, Some(_)) => At::Here,
-        (None, None) => At::End,
+        (Some(_), _) => ShareStartPoint::Step,
+        (None, Some(_)) => ShareStartPoint::Here,
+        (None, None) => ShareStartPoint::End,
     });
     let playing = use_state(|| shared.document.open.playing);
     let made = use_async((*at, *playing), make_link(Rc::clone(&shared), *at, *playing));
 
     let note = use_state(String::new);
     let link = match &*made {
-        Made::Link(link) if *at != At::Step => Made::Link(address::with_note(link, &note).into()),
+        ShareLinkStatus::Link(link) if *at != ShareStartPoint::Step => {
+            ShareLinkStatus::Link(address_bar::with_note(link, &note).into())
+        }
         other => other.clone(),
     };
     let oninput = clone!([note = note.setter()], move |event: InputEvent| note.set(value_of(&event)));
-    let save = clone!([tank], move |_: MouseEvent| begin::save(&tank));
+    let save = clone!([run_store], move |_: MouseEvent| new_run::download(&run_store));
 
-    let now = || say!("panel-share-here", now = Arg::Time(shared.now_us));
+    let now = || say!("panel-share-here", now = TextArgument::Time(shared.now_us));
     let at_the_end = shared.document.open.events.is_none();
     let ats = [
-        shared.step.is_some().then(|| (At::Step, say!("panel-share-step"))),
-        (!at_the_end).then(|| (At::Here, now())),
-        Some((At::End, if at_the_end { now() } else { say!("panel-share-end") })),
-        Some((At::Start, say!("panel-share-start"))),
+        shared.step.is_some().then(|| (ShareStartPoint::Step, say!("panel-share-step"))),
+        (!at_the_end).then(|| (ShareStartPoint::Here, now())),
+        Some((ShareStartPoint::End, if at_the_end { now() } else { say!("panel-share-end") })),
+        Some((ShareStartPoint::Start, say!("panel-share-start"))),
     ];
     let branches = shared.document.branches.len();
 
@@ -82,31 +84,31 @@ fn ShareForm() -> Html {
             <div class="share-choices">
                 <fieldset>
                     <legend>{ say!("panel-share-at").into_html() }</legend>
-                    { for ats.into_iter().flatten().map(|(one, text)| choice("share-at", text, one == *at, clone!([at], move || at.set(one)))) }
+                    { for ats.into_iter().flatten().map(|(one, text)| radio_button("share-at", text, one == *at, clone!([at], move || at.set(one)))) }
                 </fieldset>
                 // A short link to a step can't specify whether the run plays.
-                <fieldset disabled={*at == At::Step}>
+                <fieldset disabled={*at == ShareStartPoint::Step}>
                     <legend>{ say!("panel-share-run").into_html() }</legend>
-                    { for [false, true].map(|one| choice("share-playing", say!("panel-share-playing", playing = one), one == *playing, clone!([playing], move || playing.set(one)))) }
+                    { for [false, true].map(|one| radio_button("share-playing", say!("panel-share-playing", playing = one), one == *playing, clone!([playing], move || playing.set(one)))) }
                 </fieldset>
             </div>
             <label class="share-note">{ say!("panel-share-own-note") }
-                <input class="field" type="text" value={(*note).clone()} maxlength={address::NOTE_MAX.to_string()} disabled={*at == At::Step} autocomplete="off" {oninput} />
+                <input class="field" type="text" value={(*note).clone()} maxlength={address_bar::NOTE_MAX.to_string()} disabled={*at == ShareStartPoint::Step} autocomplete="off" {oninput} />
             </label>
             <LinkField made={link} />
             <div class="share-end">
                 <p>
                     { say!("panel-share-note") }{ " " }{ say!("panel-share-file", branches) }
                 </p>
-                <button type="button" class={classes!("button", matches!(*made, Made::Trouble(_)).then_some("primary"))} data-do="share-save" onclick={save}>
-                    { say!("panel-share-save", instead = matches!(*made, Made::Trouble(_))).into_html() }
+                <button type="button" class={classes!("button", matches!(*made, ShareLinkStatus::Error(_)).then_some("primary"))} data-do="share-save" onclick={save}>
+                    { say!("panel-share-save", instead = matches!(*made, ShareLinkStatus::Error(_))).into_html() }
                 </button>
             </div>
         </div>
     }
 }
 
-fn choice(name: &'static str, text: Said, checked: bool, choose: impl Fn() + 'static) -> Html {
+fn radio_button(name: &'static str, text: LocalizedText, checked: bool, choose: impl Fn() + 'static) -> Html {
     html! {
         <label key={text.to_string()} class="check">
             <input type="radio" {name} {checked} onchange={move |_: Event| choose()} />
@@ -116,15 +118,20 @@ fn choice(name: &'static str, text: Said, checked: bool, choose: impl Fn() + 'st
 }
 
 /// Builds the link for the chosen options. Asynchronous, because the run is compressed.
-async fn make_link(shared: Rc<Shared>, at: At, playing: bool) -> Made {
+async fn make_link(shared: Rc<ShareableRun>, at: ShareStartPoint, playing: bool) -> ShareLinkStatus {
     let events = match (at, &shared.step) {
-        (At::Step, Some(address)) => return Made::Link(address.clone().into()),
-        (At::Step | At::Here, _) => Some(shared.events),
-        (At::End, _) => None,
-        (At::Start, _) => Some(0),
+        (ShareStartPoint::Step, Some(address)) => return ShareLinkStatus::Link(address.clone().into()),
+        (ShareStartPoint::Step | ShareStartPoint::Here, _) => Some(shared.events),
+        (ShareStartPoint::End, _) => None,
+        (ShareStartPoint::Start, _) => Some(0),
     };
-    match pack::link(&Document { open: Opening { events, playing }, ..shared.document.clone() }).await {
-        Ok(link) => Made::Link(address::of_link(&link).into()),
-        Err(why) => Made::Trouble(why.into()),
+    match link_compression::run_link(&RunDocument {
+        open: InitialPlayback { events, playing },
+        ..shared.document.clone()
+    })
+    .await
+    {
+        Ok(link) => ShareLinkStatus::Link(address_bar::url_of_link(&link).into()),
+        Err(why) => ShareLinkStatus::Error(why.into()),
     }
 }

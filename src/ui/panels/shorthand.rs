@@ -1,30 +1,30 @@
 //! The panel that shows the cluster's state in shorthand notation, opens a typed or pasted state, and says
 //! whether Raft can reach it.
 
-mod sheet;
+mod answer_sheet;
 mod source;
 
-use crate::i18n::{Said, say};
-use crate::sim::notation::{self, Pattern};
-use crate::timeline::Start;
+use crate::i18n::{LocalizedText, say};
+use crate::sim::notation::{self, StatePattern};
+use crate::timeline::StartState;
 use crate::timeline::link::is_link;
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
 use crate::ui::browser::hooks::clone;
+use crate::ui::jobs::job_manager;
+use crate::ui::jobs::job_runner::{SearchRequest, WorkerJob};
+use crate::ui::labels::sentence;
 use crate::ui::panels::search_panel;
-use crate::ui::pieces::fields::{on_submit, value_of};
-use crate::ui::pieces::link_field::copy_field;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::runs::address;
-use crate::ui::runs::begin;
-use crate::ui::runs::kept;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::state::page::Page;
-use crate::ui::state::tank::{RunAuthor, Tank, Tone};
-use crate::ui::words::sentence;
-use crate::ui::work::desk;
-use crate::ui::work::jobs::{Job, Wanted};
-use sheet::AnswerSheet;
+use crate::ui::runs::address_bar;
+use crate::ui::runs::new_run;
+use crate::ui::runs::saved_runs;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::link_field::copy_field;
+use crate::ui::widgets::localized_html::IntoHtml;
+use answer_sheet::AnswerSheet;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
@@ -34,34 +34,39 @@ const STATE_MAX: usize = 4000;
 const REASONS_MAX: usize = 5;
 
 /// Parses a typed state, unless the text is too long.
-fn read(text: &str) -> Result<Pattern, String> {
+fn parse_state(text: &str) -> Result<StatePattern, String> {
     if text.len() > STATE_MAX {
         return Err(say!("panel-state-long", bytes = text.len(), most = STATE_MAX).into());
     }
-    Pattern::parse(text)
+    StatePattern::parse(text)
 }
 
 /// Returns the reasons that a quick check finds for why Raft can't reach a typed state. The answer sheet
 /// checks more thoroughly.
 fn objections(text: &str) -> Vec<String> {
-    Pattern::parse_lenient(text).as_ref().map(objections_to).unwrap_or_default()
+    StatePattern::parse_lenient(text).as_ref().map(objections_to).unwrap_or_default()
 }
 
-fn objections_to(pattern: &Pattern) -> Vec<String> {
+fn objections_to(pattern: &StatePattern) -> Vec<String> {
     pattern.objections_at_any_size().iter().map(|why| pattern.describe_objection(why)).collect()
 }
 
 /// Starts a new run in a typed state, with the current run's setup, and returns a sentence on whether Raft
 /// can reach that state. The run is paused, so that the user can inspect it first.
-fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Result<String, String> {
+fn start_run_at(
+    run_store: &RunStore,
+    pattern: Result<StatePattern, String>,
+    start: String,
+) -> Result<String, String> {
     let pattern = pattern.map_err(|why| say!("panel-state-unreadable", why).to_string())?;
 
-    let mut setup = tank.recording().setup;
+    let mut setup = run_store.recording().setup;
     setup.servers = pattern.servers.len() as u8;
-    setup.options = tank.options();
-    setup.rules_off = tank.rules();
-    if tank.open_as(RunAuthor::Person, || begin::begin(tank, &setup, Start::State(start))) {
-        tank.pause();
+    setup.options = run_store.options();
+    setup.rules_off = run_store.rules();
+    if run_store.open_as(RunAuthor::User, || new_run::start_run(run_store, &setup, StartState::State(start)))
+    {
+        run_store.pause();
     }
 
     let verdict = match objections_to(&pattern).split_first() {
@@ -75,19 +80,19 @@ fn begin_at(tank: &Tank, pattern: Result<Pattern, String>, start: String) -> Res
 ///
 /// # Errors
 /// A sentence that says why the text can't be parsed.
-pub fn open(tank: &Tank, text: &str) -> Result<String, String> {
-    begin_at(tank, Pattern::parse_shorthand(text), notation::with_terms(text))
+pub fn open(run_store: &RunStore, text: &str) -> Result<String, String> {
+    start_run_at(run_store, StatePattern::parse_shorthand(text), notation::with_terms(text))
 }
 
-fn open_pasted(tank: &Tank, text: &str) -> Result<String, String> {
-    let pattern = read(text);
+fn open_pasted(run_store: &RunStore, text: &str) -> Result<String, String> {
+    let pattern = parse_state(text);
     let start =
         if pattern.is_ok() { notation::start_text_with_terms(text.trim_end()) } else { String::new() };
-    begin_at(tank, pattern, start)
+    start_run_at(run_store, pattern, start)
 }
 
 /// Draws the known reasons why Raft can't reach a typed state.
-pub fn reasons(text: &str) -> Html {
+pub fn draw_objections(text: &str) -> Html {
     let objections = objections(text);
     if objections.is_empty() {
         return html! {};
@@ -106,28 +111,29 @@ pub fn reasons(text: &str) -> Html {
 #[derive(Default)]
 struct ClosedNote(Option<String>);
 
-/// The state that [`StartState`] describes, if any.
+/// The state that [`StartStateNote`] describes, if any.
 #[must_use]
-pub fn state_note(tank: &Tank) -> Option<String> {
-    source::starting_state(tank).filter(|text| tank.store::<ClosedNote>().read().0.as_ref() != Some(text))
+pub fn state_note(run_store: &RunStore) -> Option<String> {
+    source::starting_state(run_store)
+        .filter(|text| run_store.store::<ClosedNote>().read().0.as_ref() != Some(text))
 }
 
-pub fn close_state_note(tank: &Tank) {
-    tank.store::<ClosedNote>().update(|note| note.0 = source::starting_state(tank));
+pub fn close_state_note(run_store: &RunStore) {
+    run_store.store::<ClosedNote>().update(|note| note.0 = source::starting_state(run_store));
 }
 
 /// A dismissible note on whether Raft can reach the run's initial state.
 #[component]
-pub fn StartState() -> Html {
-    let tank = use_tank();
+pub fn StartStateNote() -> Html {
+    let run_store = use_run_store();
     let note = use_view(state_note);
     let has_sheet = *use_view(source::is_untouched);
     let Some(text) = (*note).clone() else { return html! {} };
     let objections = objections(&text);
 
-    let close = move |_: MouseEvent| close_state_note(&tank);
+    let close = move |_: MouseEvent| close_state_note(&run_store);
     let way = match objections.is_empty() {
-        true => html! { <Way state={text.clone()} /> },
+        true => html! { <RunFinder state={text.clone()} /> },
         false => html! { <p class="faint">{ say!("panel-start-state-anyway").into_html() }</p> },
     };
 
@@ -138,7 +144,7 @@ pub fn StartState() -> Html {
                 <AnswerSheet state={text}>{ way }</AnswerSheet>
             } else {
                 if objections.is_empty() { <p>{ say!("panel-start-state-possible").into_html() }</p> }
-                { reasons(&text) }{ way }
+                { draw_objections(&text) }{ way }
             }
             <button type="button" class="button small" onclick={close}>{ say!("panel-close-note").into_html() }</button>
         </section>
@@ -146,27 +152,26 @@ pub fn StartState() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct WayProps {
+struct RunFinderProps {
     state: String,
 }
 
 /// A button that searches for a run to the given state, and the search's result.
 #[component]
-fn Way(props: &WayProps) -> Html {
-    let tank = use_tank();
+fn RunFinder(props: &RunFinderProps) -> Html {
+    let run_store = use_run_store();
     let trouble = use_state(String::new);
-    let task = use_view(desk::task);
-    let is_mine =
-        |job: &Job| matches!(job, Job::Search(wanted) if wanted.state.as_ref() == Some(&props.state));
+    let task = use_view(job_manager::job_status);
+    let is_mine = |job: &WorkerJob| matches!(job, WorkerJob::Search(wanted) if wanted.state.as_ref() == Some(&props.state));
     let task = (*task).as_ref().filter(|task| is_mine(&task.job));
     let busy = task.is_some_and(|task| task.result.is_none());
 
     let state = props.state.clone();
-    let onclick = clone!([tank, trouble], move |_: MouseEvent| match Wanted::state(&state) {
-        Ok(wanted) => desk::start(&tank, Job::Search(wanted)),
+    let onclick = clone!([run_store, trouble], move |_: MouseEvent| match SearchRequest::state(&state) {
+        Ok(wanted) => job_manager::start(&run_store, WorkerJob::Search(wanted)),
         Err(why) => trouble.set(say!("panel-state-no-search", why).into()),
     });
-    let cancel = clone!([tank], move |_: MouseEvent| desk::cancel(&tank));
+    let cancel = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
 
     html! {
         <div class="state-way">
@@ -178,28 +183,30 @@ fn Way(props: &WayProps) -> Html {
                 }
             </div>
             <p class="trouble" role="alert">{ (*trouble).clone() }</p>
-            { for task.map(|task| search_panel::shown(&tank, task)) }
+            { for task.map(|task| search_panel::draw_search_status(&run_store, task)) }
         </div>
     }
 }
 
 /// Shows the current state in shorthand notation, and a field for typing another one.
 #[component]
-pub fn Shorthand() -> Html {
-    let tank = use_tank();
+pub fn ShorthandPanel() -> Html {
+    let run_store = use_run_store();
     let now = use_view(source::current_state);
     let typed = use_state(String::new);
     let said = use_state(String::new);
     let field = use_node_ref();
 
-    let copy =
-        copy_field(&field, Callback::from(clone!([said], move |outcome: Said| said.set(outcome.into()))));
+    let copy = copy_field(
+        &field,
+        Callback::from(clone!([said], move |outcome: LocalizedText| said.set(outcome.into()))),
+    );
     let oninput = clone!([typed, said], move |event: InputEvent| {
         typed.set(value_of(&event));
         said.set(String::new());
     });
     let submit =
-        clone!([typed, said], move || said.set(open_pasted(&tank, &typed).unwrap_or_else(|why| why)));
+        clone!([typed, said], move || said.set(open_pasted(&run_store, &typed).unwrap_or_else(|why| why)));
     let onsubmit = on_submit(submit.clone());
     // Pasted logs keep their lines, and Enter opens them.
     let onkeydown = move |event: KeyboardEvent| {
@@ -210,8 +217,9 @@ pub fn Shorthand() -> Html {
     };
 
     // An impossible server is already listed among the objections, so it is not shown as a parse error too.
-    let wrong =
-        (!typed.trim().is_empty() && objections(&typed).is_empty()).then(|| read(&typed).err()).flatten();
+    let wrong = (!typed.trim().is_empty() && objections(&typed).is_empty())
+        .then(|| parse_state(&typed).err())
+        .flatten();
 
     html! {
         <div class="shorthand">
@@ -227,7 +235,7 @@ pub fn Shorthand() -> Html {
             </form>
             <div role="status">
                 { for wrong.map(|why| html! { <p class="trouble">{ sentence(why) }</p> }) }
-                if !typed.trim().is_empty() { { reasons(&typed) } }
+                if !typed.trim().is_empty() { { draw_objections(&typed) } }
                 if !said.is_empty() { <p>{ (*said).clone() }</p> }
             </div>
             <details class="faint">
@@ -240,7 +248,7 @@ pub fn Shorthand() -> Html {
 
 /// Opens states and links that are pasted anywhere but into a field.
 #[hook]
-pub fn use_paste(page: &Page) {
+pub fn use_paste(page: &PageHandle) {
     let page = page.clone();
     use_effect_with((), |()| {
         let listener = listen(&gloo_utils::document(), "paste", move |event| paste(&page, event));
@@ -248,7 +256,7 @@ pub fn use_paste(page: &Page) {
     });
 }
 
-fn paste(page: &Page, event: &ClipboardEvent) {
+fn paste(page: &PageHandle, event: &ClipboardEvent) {
     let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok()).unwrap_or_default();
     let is_typing = dom::closest(event, "input, textarea, select, dialog, [contenteditable]").is_some();
     if is_typing {
@@ -256,31 +264,31 @@ fn paste(page: &Page, event: &ClipboardEvent) {
     }
 
     if is_link(&text) {
-        let tank = page.enter_explore();
-        if address::open_link(&tank, &text) {
-            kept::name_address(&tank);
+        let run_store = page.enter_explore();
+        if address_bar::open_link(&run_store, &text) {
+            saved_runs::put_setup_in_address(&run_store);
         }
     } else if text.contains(|letter: char| letter.is_ascii_digit()) {
         paste_state(page, &text);
     }
 }
 
-fn paste_state(page: &Page, text: &str) {
+fn paste_state(page: &PageHandle, text: &str) {
     if !looks_like_state(text) {
         return;
     }
     // Stay on the current screen if the text is invalid.
-    let tank = if read(text).is_ok() { page.enter_explore() } else { page.tank() };
-    match open_pasted(&tank, text) {
-        Ok(verdict) => tank.notify(Tone::Note, verdict),
-        Err(why) => tank.notify(Tone::Trouble, why),
+    let run_store = if parse_state(text).is_ok() { page.enter_explore() } else { page.run_store() };
+    match open_pasted(&run_store, text) {
+        Ok(verdict) => run_store.notify(NoticeKind::Note, verdict),
+        Err(why) => run_store.notify(NoticeKind::Error, why),
     }
 }
 
 /// Whether pasted text is probably meant as a cluster state, even if it has errors.
 fn looks_like_state(text: &str) -> bool {
     let text = text.trim();
-    let has_logs = |pattern: Pattern| pattern.servers.len() > 1 && pattern.highest_term().0 > 0;
+    let has_logs = |pattern: StatePattern| pattern.servers.len() > 1 && pattern.highest_term().0 > 0;
     text.len() <= STATE_MAX
-        && (text.starts_with("S1") || text.starts_with("s1") || read(text).is_ok_and(has_logs))
+        && (text.starts_with("S1") || text.starts_with("s1") || parse_state(text).is_ok_and(has_logs))
 }

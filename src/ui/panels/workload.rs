@@ -3,23 +3,23 @@
 use crate::explain;
 use crate::i18n::say;
 use crate::raft::ReadMode;
-use crate::sim::options::Named;
+use crate::sim::options::NamedVariants;
 use crate::sim::options::numbers::{ms, ms_text, percent, percent_text, whole};
 use crate::sim::{Action, BACKGROUND_MAX, Workload};
-use crate::ui::acts;
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::fields::{on_submit, value_of};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::state::setup::options::choice_label;
-use crate::ui::state::tank::{Tank, Tone};
+use crate::ui::commands;
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::setup::option_presets::choice_label;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The names of the form's text fields.
 const FIELDS: [&str; 6] = ["clients", "every", "reads", "increments", "keys", "hot"];
 
-fn written(workload: &Workload, name: &str) -> String {
+fn field_text(workload: &Workload, name: &str) -> String {
     match name {
         "clients" => workload.clients.to_string(),
         "every" => ms_text(workload.every_us),
@@ -46,18 +46,18 @@ fn set(workload: &mut Workload, name: &str, text: &str) -> Result<(), String> {
 
 /// The workload form, and the active workload with a button that stops it.
 #[component]
-pub fn Load() -> Html {
-    let tank = use_tank();
-    let now = use_view(Tank::workload);
+pub fn WorkloadForm() -> Html {
+    let run_store = use_run_store();
+    let now = use_view(RunStore::workload);
     let wanted = use_state(|| Workload { clients: 3, reads_ppm: 500_000, ..Workload::default() });
 
-    let change = Callback::from(clone!([tank, wanted], move |(name, value): (&'static str, String)| {
+    let change = Callback::from(clone!([run_store, wanted], move |(name, value): (&'static str, String)| {
         let mut next = *wanted;
         match set(&mut next, name, &value) {
             Ok(()) => wanted.set(next),
             Err(why) => {
                 let field = say!("panel-load-field", name);
-                tank.notify(Tone::Trouble, say!("panel-unchanged", field, why));
+                run_store.notify(NoticeKind::Error, say!("panel-unchanged", field, why));
             }
         }
     }));
@@ -67,10 +67,10 @@ pub fn Load() -> Html {
         wanted.set(Workload { mode, ..*wanted });
     });
 
-    let onsubmit = on_submit(clone!([tank, wanted = *wanted], move || {
-        acts::act(&tank, Action::Workload(wanted));
+    let onsubmit = on_submit(clone!([run_store, wanted = *wanted], move || {
+        commands::dispatch_action(&run_store, Action::Workload(wanted));
     }));
-    let stop = move || acts::act(&tank, Action::Workload(Workload::none()));
+    let stop = move || commands::dispatch_action(&run_store, Action::Workload(Workload::none()));
 
     html! {
         <fieldset class="options">
@@ -81,7 +81,7 @@ pub fn Load() -> Html {
                     let onchange = change.reform(move |event: Event| (name, value_of(&event)));
                     html! {
                         <div key={name} class="option"><label><span>{ say!("panel-load-field", name).into_html() }</span>
-                            <input class="field" type="text" name={format!("load-{name}")} value={written(&wanted, name)} {onchange} autocomplete="off" />
+                            <input class="field" type="text" name={format!("load-{name}")} value={field_text(&wanted, name)} {onchange} autocomplete="off" />
                         </label></div>
                     }
                 }) }
@@ -97,7 +97,7 @@ pub fn Load() -> Html {
             </form>
             <ul class="schedules" aria-live="polite">
                 if let Some(workload) = &*now {
-                    <li><span>{ explain::load(workload) }{ say!("full-stop") }</span>
+                    <li><span>{ explain::describe_workload(workload) }{ say!("full-stop") }</span>
                         { button("workload-stop", say!("panel-stop-it"), "small", stop) }</li>
                 }
             </ul>

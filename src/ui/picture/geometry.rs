@@ -1,41 +1,41 @@
 //! Computes where servers, clients and messages are drawn, without using the DOM.
 
-mod sides;
+mod partition;
 #[cfg(test)]
 mod tests;
 
-pub use sides::{groups, row_order};
+pub use partition::{groups, row_order};
 
 use crate::raft::ServerId;
 use crate::sim::{ClientId, Endpoint};
-use crate::timeline::tape::Cuts;
-use crate::ui::state::page_state::Arrangement;
+use crate::timeline::tape::RecordedCuts;
+use crate::ui::state::page_state::ServerArrangement;
 
 /// A point in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Point {
+pub struct ViewPoint {
     /// The distance from the left edge.
     pub x: f64,
     /// The distance from the top edge.
     pub y: f64,
 }
 
-impl Point {
+impl ViewPoint {
     #[must_use]
-    pub fn distance(self, other: Point) -> f64 {
+    pub fn distance(self, other: ViewPoint) -> f64 {
         f64::hypot(self.x - other.x, self.y - other.y)
     }
 
     /// Returns this point shifted right by `x` and down by `y`.
     #[must_use]
-    pub fn moved(self, x: f64, y: f64) -> Point {
-        Point { x: self.x + x, y: self.y + y }
+    pub fn moved(self, x: f64, y: f64) -> ViewPoint {
+        ViewPoint { x: self.x + x, y: self.y + y }
     }
 
     /// Interpolates linearly between this point and `other`.
     #[must_use]
-    pub fn towards(self, other: Point, fraction: f64) -> Point {
-        Point { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
+    pub fn towards(self, other: ViewPoint, fraction: f64) -> ViewPoint {
+        ViewPoint { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
     }
 
     /// The SVG transform that moves the origin here.
@@ -47,22 +47,22 @@ impl Point {
 
 /// The path of a message or a link: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Way {
-    pub from: Point,
+pub struct BezierPath {
+    pub from: ViewPoint,
     /// The control point.
-    pub via: Point,
-    pub to: Point,
+    pub via: ViewPoint,
+    pub to: ViewPoint,
 }
 
-impl Way {
+impl BezierPath {
     #[must_use]
-    pub fn straight(from: Point, to: Point) -> Way {
-        Way { from, via: from.towards(to, 0.5), to }
+    pub fn straight(from: ViewPoint, to: ViewPoint) -> BezierPath {
+        BezierPath { from, via: from.towards(to, 0.5), to }
     }
 
     /// Returns the point at `fraction` of the path, from 0 to 1.
     #[must_use]
-    pub fn at(self, fraction: f64) -> Point {
+    pub fn at(self, fraction: f64) -> ViewPoint {
         self.from.towards(self.via, fraction).towards(self.via.towards(self.to, fraction), fraction)
     }
 
@@ -75,7 +75,7 @@ impl Way {
     /// Formats the path as SVG path data.
     #[must_use]
     pub fn path(self) -> String {
-        let Way { from, via, to } = self;
+        let BezierPath { from, via, to } = self;
         format!("M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}", from.x, from.y, via.x, via.y, to.x, to.y)
     }
 }
@@ -92,15 +92,15 @@ pub const ROWS_HEAD: f64 = 58.0;
 pub const TITLED_HEIGHT_MIN: f64 = 330.0;
 
 /// The space above the top server's centre, for its votes.
-const HEAD: f64 = 72.0;
+const TOP_MARGIN: f64 = 72.0;
 /// The space below the bottom server's centre, for its term and role.
-const FOOT: f64 = 98.0;
+const BOTTOM_MARGIN: f64 = 98.0;
 /// The minimum distance from the left or right edge to a server's centre.
-const EDGE: f64 = 70.0;
+const SIDE_MARGIN: f64 = 70.0;
 /// The ring's maximum scale, in CSS pixels per SVG unit.
 const SCALE_MAX: f64 = 1.8;
 /// The font size of labels, in CSS pixels.
-const LETTERS: f64 = 14.0;
+const FONT_SIZE: f64 = 14.0;
 /// The space for role and term beside a server that is drawn in a row.
 const LABELS: f64 = 104.0;
 /// The minimum width of a cluster view that has labels beside its servers.
@@ -112,14 +112,14 @@ const CLIENT_PITCH: f64 = 184.0;
 
 /// The size of a rectangle, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Room {
+pub struct PixelSize {
     pub width: f64,
     pub height: f64,
 }
 
 /// The vertical dimensions of the logs' rows, in CSS pixels. Servers that are drawn in rows use them too.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct RowSize {
+pub struct LogRowSize {
     /// The room above the first row.
     pub head: f64,
     /// The distance from the top of one row to the top of the next.
@@ -128,25 +128,25 @@ pub struct RowSize {
     pub cell: f64,
 }
 
-impl RowSize {
+impl LogRowSize {
     /// Fits a row for each server into `height`.
     #[must_use]
-    pub fn new(servers: usize, height: f64) -> RowSize {
+    pub fn new(servers: usize, height: f64) -> LogRowSize {
         // A low area has room above the rows only for the indexes, not for a title.
         let head = if height < TITLED_HEIGHT_MIN { 30.0 } else { ROWS_HEAD };
         let pitch = ((height - head - 4.0) / servers.max(3) as f64).floor().clamp(12.0, 150.0);
         let cell = (pitch * 0.64).max(40.0).min(pitch - 4.0).min(88.0).floor();
-        RowSize { head, pitch, cell }
+        LogRowSize { head, pitch, cell }
     }
 
     /// Centres the rows in `height`, with gaps that are large enough to draw a decision. Cells take `share`
     /// of a row.
     #[must_use]
-    pub fn with_gaps(servers: usize, height: f64, head: f64, share: f64) -> RowSize {
+    pub fn with_gaps(servers: usize, height: f64, head: f64, share: f64) -> LogRowSize {
         let pitch = ((height - head - 2.0) / servers as f64).floor().clamp(12.0, 184.0);
         let cell = (pitch * share).max((pitch - 22.0).min(40.0)).min(76.0).floor();
         let spare = (height - head - pitch * servers as f64).max(0.0);
-        RowSize { head: head + (spare / 2.0).floor(), pitch, cell }
+        LogRowSize { head: head + (spare / 2.0).floor(), pitch, cell }
     }
 
     /// The room between the cells of two rows.
@@ -163,14 +163,14 @@ impl RowSize {
 
     /// Returns the font size of the command in a cell.
     #[must_use]
-    pub fn letters(self) -> f64 {
+    pub fn font_size(self) -> f64 {
         (self.cell * 0.32).round().max(14.0)
     }
 }
 
 /// Where a server's term and role are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Labels {
+pub enum LabelPlacement {
     Below,
     Beside,
     /// Only the term's number is shown, on the server's rim.
@@ -179,13 +179,13 @@ pub enum Labels {
 
 /// The dimensions of the cluster view, in SVG units.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Geometry {
+pub struct ClusterGeometry {
     pub servers: u8,
-    pub arrangement: Arrangement,
+    pub arrangement: ServerArrangement,
     pub width: f64,
     pub height: f64,
-    pub letters: f64,
-    pub rows: RowSize,
+    pub font_size: f64,
+    pub rows: LogRowSize,
     /// Whether there is room for undelivered messages beside the servers.
     pub has_inboxes: bool,
     /// Whether the clients are drawn side by side above the rows, with room for their requests.
@@ -194,37 +194,43 @@ pub struct Geometry {
 
 /// The size and arrangement of the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct StageLayout {
-    pub room: Room,
-    pub arrangement: Arrangement,
-    pub rows: RowSize,
+pub struct ClusterLayout {
+    pub room: PixelSize,
+    pub arrangement: ServerArrangement,
+    pub rows: LogRowSize,
     pub has_inboxes: bool,
     pub has_client_row: bool,
 }
 
-impl StageLayout {
+impl ClusterLayout {
     /// Returns the layout of a ring of servers without inboxes.
     #[must_use]
-    pub fn ring(room: Room) -> StageLayout {
-        let rows = RowSize::new(0, room.height);
-        StageLayout { room, arrangement: Arrangement::Ring, rows, has_inboxes: false, has_client_row: false }
+    pub fn ring(room: PixelSize) -> ClusterLayout {
+        let rows = LogRowSize::new(0, room.height);
+        ClusterLayout {
+            room,
+            arrangement: ServerArrangement::Ring,
+            rows,
+            has_inboxes: false,
+            has_client_row: false,
+        }
     }
 }
 
 /// The positions of servers, clients and partition lines.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Places {
+pub struct ClusterPositions {
     /// The servers' centres, S1 first.
-    pub servers: Vec<Point>,
-    pub clients: Vec<(ClientId, Point)>,
+    pub servers: Vec<ViewPoint>,
+    pub clients: Vec<(ClientId, ViewPoint)>,
     /// The lines between the sides of a partition.
-    pub walls: Vec<Way>,
+    pub walls: Vec<BezierPath>,
 }
 
-impl Places {
+impl ClusterPositions {
     /// Returns the position of a server or client.
     #[must_use]
-    pub fn of(&self, end: Endpoint) -> Point {
+    pub fn of(&self, end: Endpoint) -> ViewPoint {
         let found = match end {
             Endpoint::Server(id) => self.servers.get(id.slot()).copied(),
             // A reply can still be on its way to a client that is no longer drawn.
@@ -236,61 +242,72 @@ impl Places {
     }
 }
 
-impl Geometry {
+impl ClusterGeometry {
     /// Computes the dimensions for a cluster. A ring is scaled to fill its area; rows are drawn in CSS
     /// pixels.
     #[must_use]
-    pub fn new(servers: u8, layout: StageLayout) -> Geometry {
-        let StageLayout { room, arrangement, rows, has_inboxes, has_client_row } = layout;
+    pub fn new(servers: u8, layout: ClusterLayout) -> ClusterGeometry {
+        let ClusterLayout { room, arrangement, rows, has_inboxes, has_client_row } = layout;
         let (width, height) = if servers <= 5 { (504.0, 500.0) } else { (660.0, 640.0) };
         let ring_width = room.width - if has_inboxes { 2.0 * INBOX_MARGIN } else { 0.0 };
         let scale = match arrangement {
-            Arrangement::Ring => (ring_width / width).min(room.height / height).clamp(0.2, SCALE_MAX),
-            Arrangement::Rows => 1.0,
+            ServerArrangement::Ring => (ring_width / width).min(room.height / height).clamp(0.2, SCALE_MAX),
+            ServerArrangement::Rows => 1.0,
         };
 
-        let letters = (LETTERS / scale).round().max(LETTERS);
+        let letters = (FONT_SIZE / scale).round().max(FONT_SIZE);
         let width = (room.width / scale).round();
         let height = (room.height / scale).round();
-        Geometry { servers, arrangement, width, height, letters, rows, has_inboxes, has_client_row }
+        ClusterGeometry {
+            servers,
+            arrangement,
+            width,
+            height,
+            font_size: letters,
+            rows,
+            has_inboxes,
+            has_client_row,
+        }
     }
 
     /// The radius of a server.
     #[must_use]
     pub fn radius(&self) -> f64 {
         match self.arrangement {
-            Arrangement::Ring => RADIUS,
+            ServerArrangement::Ring => RADIUS,
             // On a phone, shrink the servers to leave room for the message cards.
-            Arrangement::Rows if self.has_inboxes && self.width < LABELS_FROM => {
+            ServerArrangement::Rows if self.has_inboxes && self.width < LABELS_FROM => {
                 (self.rows.pitch * 0.4).min(22.0)
             }
-            Arrangement::Rows => {
+            ServerArrangement::Rows => {
                 (self.rows.cell * 0.54).max((self.rows.pitch * 0.4).min(20.0)).min(self.width * 0.22)
             }
         }
     }
 
     #[must_use]
-    pub fn labels(&self) -> Labels {
+    pub fn labels(&self) -> LabelPlacement {
         match self.arrangement {
-            Arrangement::Ring => Labels::Below,
-            Arrangement::Rows if self.width >= LABELS_FROM && self.rows.cell >= 36.0 => Labels::Beside,
-            Arrangement::Rows => Labels::Corner,
+            ServerArrangement::Ring => LabelPlacement::Below,
+            ServerArrangement::Rows if self.width >= LABELS_FROM && self.rows.cell >= 36.0 => {
+                LabelPlacement::Beside
+            }
+            ServerArrangement::Rows => LabelPlacement::Corner,
         }
     }
 
     /// Returns the factor by which messages are enlarged, so that their labels stay legible in a small view.
     #[must_use]
     pub fn message_scale(&self) -> f64 {
-        self.letters / LETTERS
+        self.font_size / FONT_SIZE
     }
 
     /// Returns the maximum width of a message's label, in em.
     #[must_use]
     pub fn label_width(&self) -> f64 {
         match self.arrangement {
-            Arrangement::Ring => LABEL_WIDTH,
-            Arrangement::Rows => (self.margin() / LETTERS - 0.8).clamp(3.0, LABEL_WIDTH),
+            ServerArrangement::Ring => LABEL_WIDTH,
+            ServerArrangement::Rows => (self.margin() / FONT_SIZE - 0.8).clamp(3.0, LABEL_WIDTH),
         }
     }
 
@@ -300,115 +317,117 @@ impl Geometry {
     }
 
     /// The point of a circle of radius 1 for the n-th of `count` servers, clockwise from the top.
-    fn on_circle(n: usize, count: usize) -> Point {
+    fn on_circle(n: usize, count: usize) -> ViewPoint {
         let turn = (n as f64 / count as f64 - 0.25) * std::f64::consts::TAU;
-        Point { x: f64::cos(turn), y: f64::sin(turn) }
+        ViewPoint { x: f64::cos(turn), y: f64::sin(turn) }
     }
 
     /// The middle of the ring, and its radius.
-    fn ring(&self) -> (Point, f64) {
+    fn ring(&self) -> (ViewPoint, f64) {
         let count = usize::from(self.servers);
         // With an odd number of servers, none is at the very bottom of the circle.
-        let lowest = Geometry::on_circle(count / 2, count).y.max(0.5);
+        let lowest = ClusterGeometry::on_circle(count / 2, count).y.max(0.5);
         let half_width = if self.has_inboxes { 252.0 } else { self.width / 2.0 };
-        let radius = ((self.height - HEAD - FOOT) / (1.0 + lowest)).min(half_width - EDGE);
-        let top = (self.height + HEAD - FOOT - radius * (1.0 + lowest)) / 2.0;
-        (Point { x: self.width / 2.0, y: top + radius }, radius)
+        let radius =
+            ((self.height - TOP_MARGIN - BOTTOM_MARGIN) / (1.0 + lowest)).min(half_width - SIDE_MARGIN);
+        let top = (self.height + TOP_MARGIN - BOTTOM_MARGIN - radius * (1.0 + lowest)) / 2.0;
+        (ViewPoint { x: self.width / 2.0, y: top + radius }, radius)
     }
 
     /// Returns a server's position when there is no partition.
     #[must_use]
-    pub fn home(&self, id: ServerId) -> Point {
-        if self.arrangement == Arrangement::Rows {
+    pub fn home(&self, id: ServerId) -> ViewPoint {
+        if self.arrangement == ServerArrangement::Rows {
             return self.in_row(id.slot());
         }
         if self.servers == 1 {
-            return Point { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
+            return ViewPoint { x: self.width / 2.0 + 70.0, y: self.height / 2.0 };
         }
 
         let (middle, radius) = self.ring();
-        let at = Geometry::on_circle(id.slot(), usize::from(self.servers));
+        let at = ClusterGeometry::on_circle(id.slot(), usize::from(self.servers));
         middle.moved(radius * at.x, radius * at.y)
     }
 
-    fn in_row(&self, row: usize) -> Point {
-        let labels = if self.labels() == Labels::Beside { LABELS } else { 8.0 };
-        Point { x: self.width - labels - self.radius(), y: self.rows.top(row) + self.rows.cell / 2.0 }
+    fn in_row(&self, row: usize) -> ViewPoint {
+        let labels = if self.labels() == LabelPlacement::Beside { LABELS } else { 8.0 };
+        ViewPoint { x: self.width - labels - self.radius(), y: self.rows.top(row) + self.rows.cell / 2.0 }
     }
 
     /// Returns all positions, given the links that are cut.
     #[must_use]
-    pub fn places(&self, cuts: &Cuts, clients: &[ClientId]) -> Places {
+    pub fn places(&self, cuts: &RecordedCuts, clients: &[ClientId]) -> ClusterPositions {
         let homes = || (ServerId::first(self.servers).map(|id| self.home(id)).collect(), Vec::new());
-        let (servers, walls) = sides::apart(self, cuts).unwrap_or_else(homes);
+        let (servers, walls) = partition::place_partition(self, cuts).unwrap_or_else(homes);
         let clients = clients.iter().enumerate().map(|(n, id)| (*id, self.client(n, clients.len(), &walls)));
-        Places { clients: clients.collect(), servers, walls }
+        ClusterPositions { clients: clients.collect(), servers, walls }
     }
 
     /// Places a client where its messages cross no server: inside the ring, on a partition line, or left of
     /// the rows.
-    fn client(&self, n: usize, count: usize, walls: &[Way]) -> Point {
-        if self.arrangement == Arrangement::Rows {
+    fn client(&self, n: usize, count: usize, walls: &[BezierPath]) -> ViewPoint {
+        if self.arrangement == ServerArrangement::Rows {
             let n = n as f64;
             let y = (self.rows.head - 42.0).max(16.0);
             let across = (CLIENT_PITCH * n).min(CLIENT_PITCH + 38.0 * (n - 1.0));
             return if self.has_client_row {
-                Point { x: 22.0 + across, y }
+                ViewPoint { x: 22.0 + across, y }
             } else {
-                Point { x: 30.0, y: y + 34.0 * n }
+                ViewPoint { x: 30.0, y: y + 34.0 * n }
             };
         }
 
         let (middle, radius) = self.ring();
         let middle = match walls.first() {
-            Some(wall) => Point { x: wall.from.x, y: middle.y },
-            None if self.servers == 1 => Point { x: middle.x - 140.0, y: self.height / 2.0 },
+            Some(wall) => ViewPoint { x: wall.from.x, y: middle.y },
+            None if self.servers == 1 => ViewPoint { x: middle.x - 140.0, y: self.height / 2.0 },
             None if self.servers == 2 => middle.moved(-radius * 0.7, 0.0),
             None => middle,
         };
 
-        let pitch = self.letters * if count > 2 { 2.3 } else { 4.2 };
+        let pitch = self.font_size * if count > 2 { 2.3 } else { 4.2 };
         middle.moved(0.0, pitch * (n as f64 - (count - 1) as f64 / 2.0))
     }
 
     /// Returns the path of a link. Between rows it curves to the left, further for rows that are further
     /// apart.
     #[must_use]
-    pub fn link(&self, places: &Places, from: Endpoint, to: Endpoint) -> Way {
+    pub fn link(&self, places: &ClusterPositions, from: Endpoint, to: Endpoint) -> BezierPath {
         let a = places.of(from);
         let b = places.of(to);
-        if self.arrangement == Arrangement::Ring {
-            return Way::straight(a, b);
+        if self.arrangement == ServerArrangement::Ring {
+            return BezierPath::straight(a, b);
         }
 
         let edge = self.margin();
-        let a = Point { x: a.x.min(edge), ..a };
-        let b = Point { x: b.x.min(edge), ..b };
+        let a = ViewPoint { x: a.x.min(edge), ..a };
+        let b = ViewPoint { x: b.x.min(edge), ..b };
         let apart = (a.y - b.y).abs() / (self.rows.pitch * f64::from(self.servers.max(2) - 1));
         let depth = (edge - 24.0).min(150.0) * (0.4 + 0.6 * apart.min(1.0));
         let x = if a.x == b.x { edge - 2.0 * depth } else { a.x.min(b.x) };
-        Way { from: a, via: Point { x, y: (a.y + b.y) / 2.0 }, to: b }
+        BezierPath { from: a, via: ViewPoint { x, y: (a.y + b.y) / 2.0 }, to: b }
     }
 
     /// Returns the path of a message. It stops short of both ends, and runs to the right of its link.
     #[must_use]
-    pub fn way(&self, places: &Places, from: Endpoint, to: Endpoint) -> Way {
+    pub fn message_path(&self, places: &ClusterPositions, from: Endpoint, to: Endpoint) -> BezierPath {
         let link = self.link(places, from, to);
         let length = link.from.distance(link.to).max(1.0);
         let (gap, aside) = match self.arrangement {
-            Arrangement::Ring => (((RADIUS + 30.0) / length).min(0.38), 13.0 / length),
-            Arrangement::Rows => (0.08, 7.0 / length),
+            ServerArrangement::Ring => (((RADIUS + 30.0) / length).min(0.38), 13.0 / length),
+            ServerArrangement::Rows => (0.08, 7.0 / length),
         };
 
         let (x, y) = ((link.from.y - link.to.y) * aside, (link.to.x - link.from.x) * aside);
         let [from, via, to] = [link.at(gap), link.via, link.at(1.0 - gap)].map(|point| point.moved(x, y));
-        if self.arrangement == Arrangement::Ring {
-            return Way { from, via, to };
+        if self.arrangement == ServerArrangement::Ring {
+            return BezierPath { from, via, to };
         }
 
         // Keep the label between the view's left edge and the servers.
-        let half = (self.margin() / 2.0).min(LABEL_WIDTH * LETTERS / 2.0 + 4.0);
-        let [from, to] = [from, to].map(|end| Point { x: end.x.max(half).min(self.margin() - half), ..end });
-        Way { from, via: Point { x: via.x.max(2.0 * half - from.x.min(to.x)), ..via }, to }
+        let half = (self.margin() / 2.0).min(LABEL_WIDTH * FONT_SIZE / 2.0 + 4.0);
+        let [from, to] =
+            [from, to].map(|end| ViewPoint { x: end.x.max(half).min(self.margin() - half), ..end });
+        BezierPath { from, via: ViewPoint { x: via.x.max(2.0 * half - from.x.min(to.x)), ..via }, to }
     }
 }

@@ -7,25 +7,25 @@ pub mod row;
 pub mod source;
 pub mod view;
 
-use super::geometry::{Point, RADIUS, ROWS_HEAD, Room, RowSize};
-use super::layers::{Layers, PictureLayer};
-use super::stage::glyphs;
-use super::text;
-use crate::i18n::{Said, say};
+use super::cluster_view::server_shapes;
+use super::geometry::{LogRowSize, PixelSize, RADIUS, ROWS_HEAD, ViewPoint};
+use super::lesson_layers::{LessonLayers, PictureLayer};
+use super::text_width;
+use crate::i18n::{LocalizedText, say};
 use crate::raft::Index;
 use crate::ui::browser::dom;
 use crate::ui::browser::hooks::use_element;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view, use_view_of};
-use crate::ui::state::page_state::Arrangement;
-use crate::ui::state::tank::Selected;
-use columns::Columns;
+use crate::ui::state::hooks::{use_run_store, use_view, use_view_of};
+use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::widgets::localized_html::IntoHtml;
+use columns::LogColumns;
 use decision::LogDecisions;
 use decision::source::list_decisions;
 use decision::view::DrawnDecision;
 use row::LogRow;
 use std::rc::Rc;
-use view::{Row, Wanted};
+use view::{LogRowView, LogViewOptions};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -38,44 +38,45 @@ const VALUE_LETTERS: f64 = 16.0;
 const VALUE_LINE: f64 = 18.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LogsProps {
+pub struct LogGridProps {
     /// The size of the whole grid.
-    pub room: Room,
-    pub size: RowSize,
+    pub room: PixelSize,
+    pub size: LogRowSize,
     /// If servers are arranged in rows, the cluster view draws them, and the grid needs no row headers.
-    pub arrangement: Arrangement,
+    pub arrangement: ServerArrangement,
     /// Whether to show nextIndex, matchIndex, and which entries are not on disk yet.
     pub detailed: bool,
-    pub layers: Option<Rc<Layers>>,
+    pub layers: Option<Rc<LessonLayers>>,
 }
 
 /// The logs of all servers.
 #[component]
-pub fn Logs(props: &LogsProps) -> Html {
-    let &LogsProps { room, size, arrangement, detailed, ref layers } = props;
-    let tank = use_tank();
+pub fn LogGrid(props: &LogGridProps) -> Html {
+    let &LogGridProps { room, size, arrangement, detailed, ref layers } = props;
+    let run_store = use_run_store();
     let extent = use_view(source::extent);
 
     // The run's generation and the last visible index, if the user has paged back to older entries.
     let paged = use_state_eq(|| None::<(u64, u64)>);
-    let own = paged.filter(|(generation, _)| *generation == tank.generation()).map(|(_, end)| end);
-    let end = own.or(extent.accused.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);
+    let own = paged.filter(|(generation, _)| *generation == run_store.generation()).map(|(_, end)| end);
+    let end = own.or(extent.violation_index.map(|index| index + 2)).unwrap_or(u64::MAX).min(extent.last);
     let first = end.saturating_sub(COLUMNS_MAX).max(extent.compacted.min(end)) + 1;
 
-    let in_rows = arrangement == Arrangement::Rows;
-    let wanted = Wanted { first, last: end, by_sides: in_rows, detailed };
-    let rows = use_view_of(tank.clone(), layers.clone(), move |tank, layers| {
-        let mut rows = source::rows(tank, &wanted);
+    let in_rows = arrangement == ServerArrangement::Rows;
+    let wanted = LogViewOptions { first, last: end, by_sides: in_rows, detailed };
+    let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
+        let mut rows = source::rows(run_store, &wanted);
         layers.iter().for_each(|layers| view::fill_values(&mut rows, layers));
         rows
     });
     let deletions = use_view(source::deletions);
     // Memoised, since looking up deleted entries is costly.
-    let ghosts = use_memo((tank.generation(), deletions, layers.clone()), |(_, deletions, layers)| {
-        source::ghosts(&tank, deletions, layers.as_deref())
+    let ghosts = use_memo((run_store.generation(), deletions, layers.clone()), |(_, deletions, layers)| {
+        source::deleted_entries(&run_store, deletions, layers.as_deref())
     });
-    let decisions =
-        use_view_of(tank.clone(), layers.clone(), |tank, layers| list_decisions(tank, layers.as_deref()));
+    let decisions = use_view_of(run_store.clone(), layers.clone(), |run_store, layers| {
+        list_decisions(run_store, layers.as_deref())
+    });
 
     let marked = layers.as_ref().map_or(&[][..], |layers| &layers.cells);
     let shows_values = layers.as_ref().is_none_or(|layers| layers.shows(PictureLayer::Values));
@@ -85,11 +86,11 @@ pub fn Logs(props: &LogsProps) -> Html {
     let right = room.width - values - PADDING.min(room.width * 0.02);
     // nextIndex may point beyond the last entry.
     let beyond = if detailed && layers.is_some() { 12.0 } else { 0.0 };
-    let columns = Rc::new(Columns::fit(&rows, first..=end, size, left, right - beyond));
+    let columns = Rc::new(LogColumns::fit(&rows, first..=end, size, left, right - beyond));
 
-    let page = |name, label: Said, sign: &str, to: Option<u64>| {
+    let page = |name, label: LocalizedText, sign: &str, to: Option<u64>| {
         let paged = paged.setter();
-        let to = to.map(|end| (tank.generation(), end));
+        let to = to.map(|end| (run_store.generation(), end));
         let label = label.to_string();
         html! { <button type="button" class="button icon" data-do={name} title={label.clone()} aria-label={label} onclick={move |_: MouseEvent| paged.set(to)}>{ sign }</button> }
     };
@@ -100,18 +101,19 @@ pub fn Logs(props: &LogsProps) -> Html {
         page("newer-entries", say!("log-newer"), "›", Some(if next < extent.last { next } else { u64::MAX }))
     });
 
-    let choose = use_callback(tank, |selected: Selected, tank| tank.select(Some(selected)));
+    let choose =
+        use_callback(run_store, |selected: SelectedItem, run_store| run_store.select(Some(selected)));
     let titled = size.head >= ROWS_HEAD;
     let head = use_element(size, move |head: Element| {
         dom::set_style(&head, "top", &format!("{}px", (size.head - 50.0).max(0.0)))
     });
 
     let find_decision =
-        |row: &Row| decisions.iter().find(|(id, _)| *id == row.id).map(|(_, decision)| decision);
+        |row: &LogRowView| decisions.iter().find(|(id, _)| *id == row.id).map(|(_, decision)| decision);
     // The gap below a row can show deleted entries together with an AppendEntries, but not with any other
     // decision.
-    let list_ghosts = |row: &Row| match find_decision(row) {
-        None | Some(DrawnDecision::Append(_)) => row.haunted_by(&ghosts),
+    let list_ghosts = |row: &LogRowView| match find_decision(row) {
+        None | Some(DrawnDecision::Append(_)) => row.deleted_entries(&ghosts),
         Some(_) => Vec::new(),
     };
 
@@ -125,16 +127,16 @@ pub fn Logs(props: &LogsProps) -> Html {
                 { for older }{ for newer }
                 if titled && has_values { <h2 class="logs-values">{ say!("log-values").into_html() }</h2> }
             </div>
-            <svg class="log-grid" width={room.width.to_string()} height={room.height.to_string()} viewBox={format!("0 0 {} {}", room.width, room.height)} font-size={size.letters().to_string()}
+            <svg class="log-grid" width={room.width.to_string()} height={room.height.to_string()} viewBox={format!("0 0 {} {}", room.width, room.height)} font-size={size.font_size().to_string()}
                 role="group" aria-label={say!("log-all").to_string()}>
-                { indexes(&columns, size.head - 6.0) }
+                { draw_indexes(&columns, size.head - 6.0) }
                 { for rows.iter().enumerate().map(|(n, row)| html! {
                     <g key={row.id.number()} transform={format!("translate(0 {})", size.top(n))}>
-                        if !in_rows { { name(row, size, &choose) } }
+                        if !in_rows { { draw_row_header(row, size, &choose) } }
                         <LogRow row={Rc::clone(row)} columns={Rc::clone(&columns)} {size} choose={choose.clone()} ghosts={list_ghosts(row)}
                             is_gap_taken={find_decision(row).is_some()} names_next={layers.is_some()} />
-                        { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| mark(&columns, *index, size)).collect::<Html>() }
-                        if has_values { { values_of(row, size, right + values, values) } }
+                        { marked.iter().filter(|(id, _)| *id == row.id).filter_map(|(_, index)| draw_cell_mark(&columns, *index, size)).collect::<Html>() }
+                        if has_values { { draw_values(row, size, right + values, values) } }
                     </g>
                 }) }
                 if extent.last == 0 && !extent.is_black_box {
@@ -149,43 +151,43 @@ pub fn Logs(props: &LogsProps) -> Html {
 }
 
 /// Draws the indexes above the columns, on the baseline `y`. Narrow columns show only every fifth.
-pub fn indexes(columns: &Columns, y: f64) -> Html {
+pub fn draw_indexes(columns: &LogColumns, y: f64) -> Html {
     let numbers = columns.all().filter_map(|(index, left, width)| {
-        let fits = width >= text::width(&index.to_string()) * 12.0 + 4.0 || index % 5 == 0;
+        let fits = width >= text_width::width(&index.to_string()) * 12.0 + 4.0 || index % 5 == 0;
         fits.then(|| html! { <text key={index} x={(left + width / 2.0).to_string()} y={y.to_string()}>{ index }</text> })
     });
     html! { <g key="indexes" class="log-head" aria-hidden="true">{ for numbers }</g> }
 }
 
 /// Draws a highlight around the cell at `index`.
-fn mark(columns: &Columns, index: Index, size: RowSize) -> Option<Html> {
+fn draw_cell_mark(columns: &LogColumns, index: Index, size: LogRowSize) -> Option<Html> {
     let (left, width) = columns.span(index.0)?;
     let [x, width, height] = [left - 1.0, width + 2.0, size.cell + 8.0].map(|number| number.to_string());
     Some(html! { <rect class="cell-mark" {x} y="-4" {width} {height} rx="11" /> })
 }
 
 /// Draws a server's icon at the start of its row.
-fn name(row: &Row, size: RowSize, choose: &Callback<Selected>) -> Html {
+fn draw_row_header(row: &LogRowView, size: LogRowSize, choose: &Callback<SelectedItem>) -> Html {
     let id = row.id;
     let radius = size.cell / 2.0;
     let scale = radius / RADIUS;
-    let transform = format!("{} scale({scale:.2})", Point { x: PADDING + radius, y: radius }.translate());
+    let transform = format!("{} scale({scale:.2})", ViewPoint { x: PADDING + radius, y: radius }.translate());
     html! {
         <g class={classes!("log-name", row.chosen.then_some("selected"))} {transform} font-size={format!("{:.0}", 13.0 / scale)}
-            data-server={id.to_string()} aria-hidden="true" onclick={choose.reform(move |_: MouseEvent| Selected::Server(id))}>
-            { glyphs::disc(id.to_string(), row.up, row.leads, Classes::new()) }
+            data-server={id.to_string()} aria-hidden="true" onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>
+            { server_shapes::disc(id.to_string(), row.up, row.leads, Classes::new()) }
         </g>
     }
 }
 
 /// Draws as many of a server's key-value pairs as fit beside its log, right-aligned at `right`.
-fn values_of(row: &Row, size: RowSize, right: f64, width: f64) -> Html {
+fn draw_values(row: &LogRowView, size: LogRowSize, right: f64, width: f64) -> Html {
     let room = ((size.pitch - 6.0).min(size.cell + 14.0) / VALUE_LINE).max(1.0) as usize;
     let lines = &row.values[..row.values.len().min(room)];
     let top = (size.cell - lines.len() as f64 * VALUE_LINE) / 2.0 + 14.0;
     let line = |(n, value): (usize, &String)| {
         let more = if n + 1 == lines.len() && row.values.len() > room { " …" } else { "" };
-        let text = text::shortened(value, width / VALUE_LETTERS - text::width(more)) + more;
+        let text = text_width::shortened(value, width / VALUE_LETTERS - text_width::width(more)) + more;
         html! { <text x={right.to_string()} y={(top + n as f64 * VALUE_LINE).to_string()}>{ text }</text> }
     };
     html! { <g class="log-values" data-values={row.id.to_string()}>{ for lines.iter().enumerate().map(line) }</g> }

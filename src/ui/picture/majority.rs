@@ -5,22 +5,23 @@ use crate::raft::{Configuration, ServerSet};
 
 /// A count of voters, such as 2 of 5.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Count {
+pub struct MajorityCount {
     pub have: u32,
     pub of: u32,
 }
 
-impl Count {
+impl MajorityCount {
     #[must_use]
-    pub fn new(servers: ServerSet, voters: ServerSet) -> Count {
-        Count { have: voters.len() - voters.minus(servers).len(), of: voters.len() }
+    pub fn new(servers: ServerSet, voters: ServerSet) -> MajorityCount {
+        MajorityCount { have: voters.len() - voters.minus(servers).len(), of: voters.len() }
     }
 
     /// Returns the count by which `servers` fall short of a quorum, or `None` if they are one. Joint
     /// consensus needs two majorities (§6).
     #[must_use]
-    pub fn short(servers: ServerSet, configuration: &Configuration) -> Option<Count> {
-        let counts = [configuration.voters, configuration.outgoing].map(|voters| Count::new(servers, voters));
+    pub fn short_of_quorum(servers: ServerSet, configuration: &Configuration) -> Option<MajorityCount> {
+        let counts =
+            [configuration.voters, configuration.outgoing].map(|voters| MajorityCount::new(servers, voters));
         counts.into_iter().find(|count| count.of > 0 && count.have < count.needs())
     }
 

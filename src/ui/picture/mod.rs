@@ -1,22 +1,22 @@
 //! The visualisations of a run: the cluster, the logs, the clients' requests, the term history and the
 //! space-time diagram.
 
-mod actions;
-pub mod cluster;
+mod area_layout;
+pub mod client_lanes;
+pub mod cluster_and_logs;
+pub mod cluster_view;
 pub mod diagram;
-mod division;
-pub mod figure;
 pub mod geometry;
-pub mod lanes;
-pub mod layers;
+pub mod lesson_layers;
+pub mod log_figure;
 pub mod logs;
 mod majority;
-pub mod stage;
-pub mod tape;
-mod text;
+mod selection_toolbar;
+pub mod term_history;
+mod text_width;
 pub mod time_bar;
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::RoleName;
 
 /// Returns a role's selector in the message catalogue.
@@ -30,6 +30,6 @@ pub fn role_key(role: RoleName) -> &'static str {
 }
 
 /// Joins clauses with the current language's separator.
-pub fn in_a_row(first: String, others: impl IntoIterator<Item = Said>) -> String {
+pub fn join_clauses(first: String, others: impl IntoIterator<Item = LocalizedText>) -> String {
     others.into_iter().fold(first, |some, next| say!("clause-next", some, next).to_string())
 }

@@ -2,22 +2,22 @@
 
 mod source;
 
-use crate::i18n::{Arg, say};
+use crate::i18n::{TextArgument, say};
 use crate::raft::Term;
-use crate::timeline::Target;
-use crate::ui::state::context::{use_tank, use_view};
-use crate::ui::words::term_class;
+use crate::timeline::SeekTarget;
+use crate::ui::labels::term_class;
+use crate::ui::state::hooks::{use_run_store, use_view};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// A slider over the run. It counts events, since time does not advance in manual mode.
 #[component]
 pub fn TimeBar() -> Html {
-    let tank = use_tank();
+    let run_store = use_run_store();
     let bar = use_view(source::bar);
     let oninput = move |event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            tank.seek(Target::Events(input.value_as_number() as u64));
+            run_store.seek(SeekTarget::Events(input.value_as_number() as u64));
         }
     };
     let known = bar.known.max(1).to_string();
@@ -29,7 +29,7 @@ pub fn TimeBar() -> Html {
         <div class="time-track">
             <svg viewBox={format!("0 0 {known} 1")} preserveAspectRatio="none" aria-hidden="true">{ for bar.leaders.iter().map(term) }</svg>
             <input class="time-bar" type="range" max={known} value={bar.events.to_string()} aria-label={say!("page-time-bar").to_string()}
-                aria-valuetext={bar.paused_us.map(|us| Arg::Time(us).to_string())} {oninput} />
+                aria-valuetext={bar.paused_us.map(|us| TextArgument::Time(us).to_string())} {oninput} />
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Starts runs, reads them from the URL, saves them in the browser, and recovers them after a panic.
 
-pub mod address;
-pub mod begin;
-pub mod failure;
-pub mod kept;
+pub mod address_bar;
+pub mod new_run;
+pub mod panic_screen;
+pub mod saved_runs;

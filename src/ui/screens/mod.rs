@@ -1,4 +1,4 @@
-//! The screens of the page. Each keeps its state in one store, which it gets from the `Page`.
+//! The screens of the page. Each keeps its state in one store, which it gets from the `PageHandle`.
 
 pub mod explore;
 pub mod import;

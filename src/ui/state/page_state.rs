@@ -1,18 +1,18 @@
 //! The state of the user interface apart from the run: the open screen, dialog and tab, and the preferences.
 
 use crate::raft::{Rule, ServerId, ServerSet};
-use crate::ui::browser::language::Language;
-use crate::ui::browser::prefs::Theme;
-use crate::ui::state::setup::screen::{LessonLink, Screen};
+use crate::ui::browser::language::PageLanguage;
+use crate::ui::browser::preferences::ColourTheme;
+use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::ui::state::sidebar_tab::{SidebarTab, TabGroup};
-use crate::ui::state::store::storage::KeyStorage;
+use crate::ui::state::store::storage::KeyValueStorage;
 
 /// The characters that are shortcuts even while the tools are closed. No console command begins with one.
 pub const BASIC_KEYS: [&str; 5] = [" ", ".", "0", "?", "/"];
 
 /// A dialog that the page can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Open {
+pub enum DialogKind {
     /// The setup form.
     Setup,
     /// The list of keyboard shortcuts.
@@ -33,7 +33,7 @@ pub enum Open {
 
 /// Whether the page is shown in full, presented or embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Layout {
+pub enum PageLayout {
     /// The full page.
     Workbench,
     /// Only the cluster, the logs and a caption, enlarged for a projector.
@@ -42,20 +42,20 @@ pub enum Layout {
     Embed,
 }
 
-impl Layout {
+impl PageLayout {
     /// The layout's CSS class.
     pub fn class(self) -> Option<&'static str> {
         match self {
-            Layout::Workbench => None,
-            Layout::Present => Some("present"),
-            Layout::Embed => Some("embed"),
+            PageLayout::Workbench => None,
+            PageLayout::Present => Some("present"),
+            PageLayout::Embed => Some("embed"),
         }
     }
 }
 
 /// How the servers are arranged in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arrangement {
+pub enum ServerArrangement {
     /// In a ring, beside the logs.
     Ring,
     /// In rows, each server beside its log.
@@ -68,31 +68,31 @@ pub struct PageState {
     /// The servers chosen for one side, while the user builds a partition.
     pub partition: Option<ServerSet>,
     /// The dialog that is open.
-    pub open: Option<Open>,
+    pub open: Option<DialogKind>,
     /// Whether the tools are open.
     pub tools: bool,
     /// Whether the user has asked for the details of the selection.
     pub details: bool,
     /// The arrangement that the user has chosen. `None` lets the page choose.
-    pub arrangement: Option<Arrangement>,
+    pub arrangement: Option<ServerArrangement>,
     /// The selected sidebar tab. A tool's tab is hidden while the tools are closed.
     pub tab: SidebarTab,
     /// The tab last selected in each group.
     last_tabs: [Option<SidebarTab>; TabGroup::ALL.len()],
     /// Counts requests for a tab, including those for the one already selected.
-    pub tabs_asked: u32,
+    pub tab_requests: u32,
     /// Counts requests for the console. Each one focuses its input.
-    pub console_wanted: u32,
+    pub console_requests: u32,
     /// Whether the space-time diagram is open.
     pub diagram_open: bool,
     /// Whether single-key shortcuts are on.
     pub shortcuts: bool,
-    pub theme: Theme,
-    pub language: &'static Language,
-    pub layout: Layout,
+    pub theme: ColourTheme,
+    pub language: &'static PageLanguage,
+    pub layout: PageLayout,
     /// Whether Explore shows the panel that records a lesson.
     pub is_recording: bool,
-    pub screen: Screen,
+    pub screen: ScreenRoute,
     /// The lesson that is being loaded.
     pub loading: Option<LessonLink>,
     /// Counts requests for screens, so that a download that ends after the user has moved on opens nothing.
@@ -106,7 +106,7 @@ pub struct PageState {
 impl PageState {
     /// Returns the initial state, with the stored preferences.
     #[must_use]
-    pub fn new(storage: &KeyStorage, layout: Layout, student: usize) -> PageState {
+    pub fn new(storage: &KeyValueStorage, layout: PageLayout, student: usize) -> PageState {
         let tools = storage.get("tools").as_deref() == Some("on");
         PageState {
             partition: None,
@@ -116,14 +116,14 @@ impl PageState {
             arrangement: None,
             tab: SidebarTab::Events,
             last_tabs: Default::default(),
-            tabs_asked: 0,
-            console_wanted: 0,
+            tab_requests: 0,
+            console_requests: 0,
             diagram_open: false,
             shortcuts: storage.get("shortcuts").as_deref() != Some("off"),
-            theme: Theme::named(storage.get("theme").as_deref()),
-            language: Language::spoken(),
+            theme: ColourTheme::from_name(storage.get("theme").as_deref()),
+            language: PageLanguage::current(),
             layout,
-            screen: Screen::Explore,
+            screen: ScreenRoute::Explore,
             loading: None,
             navigations: 0,
             is_recording: storage.get("recording").as_deref() == Some("on"),
@@ -135,21 +135,21 @@ impl PageState {
 
 /// An update to the [`PageState`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Change {
+pub enum PageStateChange {
     /// Starts or cancels building a partition.
     Partition(bool),
     /// Moves a server to the other side of the partition being built.
     Toggle(ServerId),
     /// Opens a dialog, replacing any other.
-    Open(Open),
+    Open(DialogKind),
     /// Closes that dialog, if it is the one that is open.
-    Close(Open),
+    Close(DialogKind),
     /// Opens or closes the tools, also for the next visit.
     Tools(bool),
     /// Shows the details of what is selected, or only its actions.
     Details(bool),
     /// Chooses an arrangement, or leaves the choice to the page.
-    Arrange(Option<Arrangement>),
+    Arrange(Option<ServerArrangement>),
 
     /// Opens Explore without the examples or the legend.
     Explore,
@@ -161,7 +161,7 @@ pub enum Change {
     Diagram(bool),
     /// Switches single-key shortcuts.
     Shortcuts(bool),
-    Theme(Theme),
+    Theme(ColourTheme),
     /// Records the new language, after its catalogue has loaded.
     Language,
     /// Enters or leaves presentation mode.
@@ -170,11 +170,13 @@ pub enum Change {
     Record(bool),
 }
 
-impl Change {
+impl PageStateChange {
     /// Whether this change opens a tool that examines the displayed run.
     pub(super) fn is_about_the_run(self) -> bool {
-        matches!(self, Change::Tools(true) | Change::Console | Change::Diagram(true))
-            || matches!(self, Change::Tab(tab) if tab.is_tool())
+        matches!(
+            self,
+            PageStateChange::Tools(true) | PageStateChange::Console | PageStateChange::Diagram(true)
+        ) || matches!(self, PageStateChange::Tab(tab) if tab.is_tool())
     }
 
     /// Whether this change opens something that only Explore has.
@@ -182,10 +184,10 @@ impl Change {
         self.is_about_the_run()
             || matches!(
                 self,
-                Change::Explore
-                    | Change::Record(true)
-                    | Change::Tab(_)
-                    | Change::Open(Open::Setup | Open::Runs)
+                PageStateChange::Explore
+                    | PageStateChange::Record(true)
+                    | PageStateChange::Tab(_)
+                    | PageStateChange::Open(DialogKind::Setup | DialogKind::Runs)
             )
     }
 }
@@ -201,17 +203,17 @@ impl PageState {
         let is_basic = key.chars().count() > 1 || BASIC_KEYS.contains(&key);
         match self.screen {
             // These keys would replace the lesson or its run, so they are off in every layout.
-            Screen::Lesson(_) if ["0", "L", "S", "W"].contains(&key) => false,
-            _ if self.tools || self.layout != Layout::Workbench => true,
-            Screen::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
+            ScreenRoute::Lesson(_) if ["0", "L", "S", "W"].contains(&key) => false,
+            _ if self.tools || self.layout != PageLayout::Workbench => true,
+            ScreenRoute::Explore => is_basic || self.partition.is_some() && key.parse::<u8>().is_ok(),
             // A lesson has no menu from which to present it.
-            Screen::Lesson(_) => is_basic || key == "I",
+            ScreenRoute::Lesson(_) => is_basic || key == "I",
             _ => key == "?",
         }
     }
 
     /// Opens a screen, and ends the modes of the one before.
-    pub(super) fn enter(&mut self, screen: Screen) {
+    pub(super) fn enter(&mut self, screen: ScreenRoute) {
         self.navigations += 1;
         self.loading = None;
         if screen == self.screen {
@@ -231,24 +233,24 @@ impl PageState {
         if !self.tab.is_tool() {
             self.tab = SidebarTab::Events;
         }
-        if self.layout == Layout::Present && !screen.is_lesson() && screen != Screen::Explore {
-            self.layout = Layout::Workbench;
+        if self.layout == PageLayout::Present && !screen.is_lesson() && screen != ScreenRoute::Explore {
+            self.layout = PageLayout::Workbench;
         }
         self.screen = screen;
     }
 
-    pub(super) fn apply(&mut self, change: Change, storage: &KeyStorage) {
-        self.tabs_asked += u32::from(matches!(change, Change::Tab(_) | Change::Console));
+    pub(super) fn apply(&mut self, change: PageStateChange, storage: &KeyValueStorage) {
+        self.tab_requests += u32::from(matches!(change, PageStateChange::Tab(_) | PageStateChange::Console));
         match change {
-            Change::Partition(on) => self.partition = on.then_some(ServerSet::EMPTY),
-            Change::Toggle(id) => {
+            PageStateChange::Partition(on) => self.partition = on.then_some(ServerSet::EMPTY),
+            PageStateChange::Toggle(id) => {
                 if let Some(set) = &mut self.partition {
                     if set.contains(id) { set.remove(id) } else { set.insert(id) }
                 }
             }
-            Change::Open(dialog) => self.open = Some(dialog),
-            Change::Close(dialog) => self.open = self.open.filter(|open| *open != dialog),
-            Change::Tools(open) => {
+            PageStateChange::Open(dialog) => self.open = Some(dialog),
+            PageStateChange::Close(dialog) => self.open = self.open.filter(|open| *open != dialog),
+            PageStateChange::Tools(open) => {
                 storage.set("tools", if open { "on" } else { "off" });
                 self.tools = open;
                 self.explore_tools = open;
@@ -257,40 +259,42 @@ impl PageState {
                     self.tab = SidebarTab::Events;
                 }
             }
-            Change::Record(on) => {
+            PageStateChange::Record(on) => {
                 storage.set("recording", if on { "on" } else { "off" });
                 self.is_recording = on;
             }
-            Change::Details(shown) => self.details = shown,
-            Change::Arrange(arrangement) => self.arrangement = arrangement,
+            PageStateChange::Details(shown) => self.details = shown,
+            PageStateChange::Arrange(arrangement) => self.arrangement = arrangement,
 
-            Change::Explore => self.tab = SidebarTab::Events,
-            Change::Tab(tab) => {
+            PageStateChange::Explore => self.tab = SidebarTab::Events,
+            PageStateChange::Tab(tab) => {
                 self.tab = tab;
                 self.tools |= tab.is_tool() || tab == SidebarTab::Lessons;
             }
-            Change::Console => {
+            PageStateChange::Console => {
                 self.tab = SidebarTab::Console;
                 self.tools = true;
-                self.console_wanted += 1;
+                self.console_requests += 1;
             }
-            Change::Diagram(open) => {
+            PageStateChange::Diagram(open) => {
                 self.diagram_open = open;
                 self.tools |= open;
             }
-            Change::Shortcuts(on) => {
+            PageStateChange::Shortcuts(on) => {
                 storage.set("shortcuts", if on { "on" } else { "off" });
                 self.shortcuts = on;
             }
-            Change::Theme(theme) => {
+            PageStateChange::Theme(theme) => {
                 storage.set("theme", theme.name());
                 self.theme = theme;
             }
-            Change::Language => {
-                storage.set("language", Language::spoken().code);
-                self.language = Language::spoken();
+            PageStateChange::Language => {
+                storage.set("language", PageLanguage::current().code);
+                self.language = PageLanguage::current();
             }
-            Change::Present(on) => self.layout = if on { Layout::Present } else { Layout::Workbench },
+            PageStateChange::Present(on) => {
+                self.layout = if on { PageLayout::Present } else { PageLayout::Workbench }
+            }
         }
         self.last_tabs[self.tab.group() as usize] = Some(self.tab);
     }

@@ -11,18 +11,18 @@ use std::sync::Arc;
 use wavetank::kv::Op;
 use wavetank::layout::diagram::*;
 use wavetank::raft::{Index, Term};
-use wavetank::sim::{Action, DropReason, Endpoint, Event, PacketName, Seed, Setup, What, chaos};
+use wavetank::sim::{Action, DropReason, Endpoint, Event, EventKind, PacketName, Seed, Setup, chaos};
 use wavetank::timeline::Run;
 
 /// Returns a run with random faults.
-fn storm(seed: u64, until_us: u64) -> Run {
-    let (setup, actions) = chaos::plan_of_all(Seed(seed), 0, until_us);
+fn fault_run(seed: u64, until_us: u64) -> Run {
+    let (setup, actions) = chaos::plan_with_extensions(Seed(seed), 0, until_us);
     let mut run = Run::new(&setup).unwrap();
     for (at_us, action) in actions {
         run.run_until(at_us);
         // A refused action is recorded as an event too.
         let _ = run.act(action);
-        if let Some(action) = chaos::meddle(run.world()) {
+        if let Some(action) = chaos::perturb_message(run.world()) {
             let _ = run.act(action);
         }
     }
@@ -35,19 +35,19 @@ fn servers(run: &Run) -> u8 {
 }
 
 /// The diagram of some of a run's events.
-fn stretch(run: &Run, first: usize, count: usize) -> Diagram {
+fn stretch(run: &Run, first: usize, count: usize) -> SpaceTimeDiagram {
     let events = run.events().iter().skip(first).take(count).cloned().collect();
-    Diagram::new(events, servers(run))
+    SpaceTimeDiagram::new(events, servers(run))
 }
 
-fn whole(run: &Run) -> Diagram {
+fn whole(run: &Run) -> SpaceTimeDiagram {
     stretch(run, 0, usize::MAX)
 }
 
 /// Generates the diagram of a random part of a fault run.
-fn any_stretch() -> impl Strategy<Value = Diagram> {
+fn any_stretch() -> impl Strategy<Value = SpaceTimeDiagram> {
     (0..500_u64, 0.0..0.7_f64, 1..700_usize).prop_map(|(seed, from, count)| {
-        let run = storm(seed, 2_500_000);
+        let run = fault_run(seed, 2_500_000);
         let first = (run.events().len() as f64 * from) as usize;
         stretch(&run, first, count)
     })
@@ -56,27 +56,27 @@ fn any_stretch() -> impl Strategy<Value = Diagram> {
 /// Returns the server or client of an event, independently of the code under test.
 fn host(event: &Event) -> Option<String> {
     match &event.what {
-        What::Delivered { message, .. } => Some(message.to.to_string()),
-        What::Woke { client, .. } | What::Ticked { client } => Some(client.to_string()),
-        What::Acted { action: Action::Submit { .. }, refused: None } => Some("C1".into()),
+        EventKind::Delivered { message, .. } => Some(message.to.to_string()),
+        EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(client.to_string()),
+        EventKind::Acted { action: Action::Submit { .. }, refused: None } => Some("C1".into()),
         _ => event.server.map(|server| server.to_string()),
     }
 }
 
 /// Whether one event is directly before another, looked up anew for each pair.
-fn directly_before(events: &[Arc<Event>], one: usize, other: usize, relation: Relation) -> bool {
+fn directly_before(events: &[Arc<Event>], one: usize, other: usize, relation: CausalRelation) -> bool {
     let (a, b) = (&events[one], &events[other]);
     let message = match &b.what {
-        What::Delivered { message, .. } | What::Dropped { message, .. } | What::Queued { message, .. } => {
-            Some(*message)
-        }
+        EventKind::Delivered { message, .. }
+        | EventKind::Dropped { message, .. }
+        | EventKind::Queued { message, .. } => Some(*message),
         _ => None,
     };
     let sender = message.map(|name| name.from.to_string());
-    let by_hand = matches!(a.what, What::Acted { .. });
+    let by_hand = matches!(a.what, EventKind::Acted { .. });
     let related = by_hand || host(a).is_some() && (host(a) == host(b) || host(a) == sender);
     let caused = b.causes.contains(&Some(a.id)) && related;
-    if relation == Relation::Causes {
+    if relation == CausalRelation::Causes {
         return caused;
     }
     let same_host = host(a).is_some() && host(a) == host(b);
@@ -89,7 +89,7 @@ fn directly_before(events: &[Arc<Event>], one: usize, other: usize, relation: Re
 }
 
 /// Computes an event's causal past by brute force, as a fixed point over all pairs.
-fn naive_past(events: &[Arc<Event>], of: usize, relation: Relation) -> Vec<usize> {
+fn naive_past(events: &[Arc<Event>], of: usize, relation: CausalRelation) -> Vec<usize> {
     let mut reached = vec![of];
     let mut next = 0;
     while let Some(&place) = reached.get(next) {
@@ -105,7 +105,7 @@ fn naive_past(events: &[Arc<Event>], of: usize, relation: Relation) -> Vec<usize
     reached
 }
 
-fn naive_future(events: &[Arc<Event>], of: usize, relation: Relation) -> Vec<usize> {
+fn naive_future(events: &[Arc<Event>], of: usize, relation: CausalRelation) -> Vec<usize> {
     let mut reached = vec![of];
     for place in of + 1..events.len() {
         if reached.iter().any(|&before| directly_before(events, before, place, relation)) {
@@ -115,7 +115,7 @@ fn naive_future(events: &[Arc<Event>], of: usize, relation: Relation) -> Vec<usi
     reached.split_off(1)
 }
 
-fn of_cone(cone: &Cone, count: usize) -> (Vec<usize>, Vec<usize>) {
+fn of_cone(cone: &CausalCone, count: usize) -> (Vec<usize>, Vec<usize>) {
     ((0..count).filter(|&p| cone.is_past(p)).collect(), (0..count).filter(|&p| cone.is_future(p)).collect())
 }
 
@@ -142,17 +142,17 @@ proptest! {
         let events = diagram.events();
         prop_assume!(!events.is_empty());
         let of = (events.len() as f64 * at) as usize;
-        for relation in [Relation::HappenedBefore, Relation::Causes] {
+        for relation in [CausalRelation::HappenedBefore, CausalRelation::Causes] {
             let cone = diagram.cone(of, relation).unwrap();
             let (past, future) = of_cone(&cone, events.len());
             prop_assert_eq!(&past, &naive_past(events, of, relation));
             prop_assert_eq!(&future, &naive_future(events, of, relation));
             prop_assert_eq!((cone.past, cone.future), (past.len(), future.len()));
         }
-        let wide = diagram.cone(of, Relation::HappenedBefore).unwrap();
-        let fine = diagram.cone(of, Relation::Causes).unwrap();
+        let wide = diagram.cone(of, CausalRelation::HappenedBefore).unwrap();
+        let fine = diagram.cone(of, CausalRelation::Causes).unwrap();
         prop_assert!((0..events.len()).all(|place| !fine.contains(place) || wide.contains(place)));
-        prop_assert!(diagram.cone(events.len(), Relation::Causes).is_none());
+        prop_assert!(diagram.cone(events.len(), CausalRelation::Causes).is_none());
     }
 
     #[test]
@@ -163,11 +163,11 @@ proptest! {
                 told.entry(*name).or_insert((0, None));
             }
             match &event.what {
-                What::Delivered { message, .. } | What::Dropped { message, .. } => {
+                EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } => {
                     told.entry(*message).or_insert((0, None)).1 = Some(event.at_us);
                 }
-                What::Queued { message, .. } => { told.entry(*message).or_insert((0, None)); }
-                What::Acted { action: Action::Hold { message }, refused: None } => {
+                EventKind::Queued { message, .. } => { told.entry(*message).or_insert((0, None)); }
+                EventKind::Acted { action: Action::Hold { message }, refused: None } => {
                     told.entry(*message).or_insert((0, None));
                 }
                 _ => {}
@@ -206,16 +206,16 @@ proptest! {
             prop_assert!(event.change.as_ref().is_none_or(|change| change.before == change.after), "{place}");
             prop_assert!(event.finished.is_none() && event.wrote.is_none());
             let told = match &event.what {
-                What::Delivered { .. } | What::Fired { .. } | What::Ticked { .. } => true,
-                What::Dropped { reason, .. } => *reason != DropReason::ByHand,
+                EventKind::Delivered { .. } | EventKind::Fired { .. } | EventKind::Ticked { .. } => true,
+                EventKind::Dropped { reason, .. } => *reason != DropReason::ByHand,
                 _ => false,
             };
             prop_assert!(told, "{place}");
         }
         let diagram = Rc::new(diagram);
-        let mut sheet = Sheet::new(Rc::clone(&diagram), 800.0, 300.0, true);
+        let mut sheet = DiagramViewport::new(Rc::clone(&diagram), 800.0, 300.0, true);
         let shown = (0..count).filter(|&place| sheet.hidden_in(place).is_none()).count();
-        prop_assert_eq!(shown + bands.iter().map(Band::count).sum::<usize>(), count);
+        prop_assert_eq!(shown + bands.iter().map(IdlePeriod::count).sum::<usize>(), count);
         sheet.fold_all(false);
         prop_assert!((0..count).all(|place| sheet.hidden_in(place).is_none()));
         if !bands.is_empty() {
@@ -231,7 +231,7 @@ proptest! {
     ) {
         prop_assume!(!diagram.events().is_empty());
         let diagram = Rc::new(diagram);
-        let mut sheet = Sheet::new(Rc::clone(&diagram), 700.0, 320.0, true);
+        let mut sheet = DiagramViewport::new(Rc::clone(&diagram), 700.0, 320.0, true);
         for (kind, how) in moves {
             match kind {
                 0 => sheet.zoom(0.3 + 4.0 * how, 700.0 * how),
@@ -254,7 +254,7 @@ proptest! {
             // Events scrolled behind the row names cannot be clicked.
             if sheet.hidden_in(place).is_none() && x >= GUTTER_PX {
                 let (x, y) = sheet.at(place).unwrap();
-                let Some(Hit::Event(found)) = sheet.hit(x, y) else { panic!("nothing at {place}") };
+                let Some(DiagramHit::Event(found)) = sheet.hit(x, y) else { panic!("nothing at {place}") };
                 prop_assert_eq!(sheet.at(found), Some((x, y)));
             }
         }
@@ -271,7 +271,7 @@ proptest! {
 
     #[test]
     fn an_entry_is_followed_as_the_logs_of_the_servers_have_it(seed in 0..400_u64) {
-        let run = storm(seed, 2_500_000);
+        let run = fault_run(seed, 2_500_000);
         let diagram = whole(&run);
         prop_assume!(run.events().len() < EVENTS_MAX);
         // Take the entries to follow from the longest final log.
@@ -287,17 +287,17 @@ proptest! {
                 continue;
             }
             for server in run.world().servers().iter().filter(|server| !server.retired) {
-                let who = Row::Server(server.node.id());
+                let who = DiagramRow::Server(server.node.id());
                 let last = way.steps.iter().rev().find(|step| step.who == who && matches!(
-                    step.kind, StepKind::Appended | StepKind::Stored | StepKind::Gone | StepKind::Covered));
+                    step.kind, EntryPathStepKind::Appended | EntryPathStepKind::Stored | EntryPathStepKind::Gone | EntryPathStepKind::Covered));
                 let base = server.node.log().base_index();
                 let held = server.node.log().term_at(index) == Some(entry.term);
                 match last.map(|step| step.kind) {
-                    Some(StepKind::Appended | StepKind::Stored) => prop_assert!(held || base >= index, "{who} {index}"),
-                    Some(StepKind::Covered) => prop_assert!(base >= index || !server.up, "{who} {index}"),
+                    Some(EntryPathStepKind::Appended | EntryPathStepKind::Stored) => prop_assert!(held || base >= index, "{who} {index}"),
+                    Some(EntryPathStepKind::Covered) => prop_assert!(base >= index || !server.up, "{who} {index}"),
                     _ => prop_assert!(!held || base >= index, "{who} has {index} from nowhere"),
                 }
-                let applied = way.steps.iter().any(|step| step.who == who && step.kind == StepKind::Applied);
+                let applied = way.steps.iter().any(|step| step.who == who && step.kind == EntryPathStepKind::Applied);
                 if server.up && held && server.applied >= index && base < index {
                     prop_assert!(applied, "{who} applied {index}, and nobody says when");
                 }
@@ -307,7 +307,7 @@ proptest! {
 }
 
 /// Returns the text of each step of an entry's path.
-fn told(way: &Follow) -> Vec<String> {
+fn step_texts(way: &EntryPath) -> Vec<String> {
     way.steps.iter().map(ToString::to_string).collect()
 }
 
@@ -321,7 +321,7 @@ fn a_request_is_followed_from_the_client_to_every_server_and_back() {
     let diagram = whole(&run);
     let entry = server(&run, leader.number()).node.log().last_index();
     let way = follow(&diagram, entry, run.world().server(leader).unwrap().node.term());
-    let told = told(&way);
+    let told = step_texts(&way);
     let place = |text: &str| {
         told.iter().position(|step| step == text).unwrap_or_else(|| panic!("no ‘{text}’ in {told:#?}"))
     };
@@ -343,9 +343,14 @@ fn a_request_is_followed_from_the_client_to_every_server_and_back() {
     let heard = place("C1 receives the reply");
     assert!(committed < answered && answered < heard);
     let count = |kind| way.steps.iter().filter(|step| step.kind == kind).count();
-    let once_each = [StepKind::Durable, StepKind::Committed, StepKind::Applied].map(count);
+    let once_each =
+        [EntryPathStepKind::Durable, EntryPathStepKind::Committed, EntryPathStepKind::Applied].map(count);
     assert_eq!(once_each, [3; 3], "{told:#?}");
-    assert_eq!([StepKind::Appended, StepKind::Stored, StepKind::Heard].map(count), [1, 2, 1], "{told:#?}");
+    assert_eq!(
+        [EntryPathStepKind::Appended, EntryPathStepKind::Stored, EntryPathStepKind::Heard].map(count),
+        [1, 2, 1],
+        "{told:#?}"
+    );
 }
 
 #[test]
@@ -367,14 +372,14 @@ fn an_entry_that_is_replaced_is_seen_to_go() {
     act(&mut run, Action::Propose { server: second, op: put("y", "3") });
     wait(&mut run, 600);
     let way = follow(&whole(&run), index, term);
-    let kinds: Vec<StepKind> =
-        way.steps.iter().filter(|s| s.who == Row::Server(first)).map(|s| s.kind).collect();
+    let kinds: Vec<EntryPathStepKind> =
+        way.steps.iter().filter(|s| s.who == DiagramRow::Server(first)).map(|s| s.kind).collect();
     assert!(
-        kinds.contains(&StepKind::Appended) && kinds.last() == Some(&StepKind::Gone),
+        kinds.contains(&EntryPathStepKind::Appended) && kinds.last() == Some(&EntryPathStepKind::Gone),
         "{:#?}",
-        told(&way)
+        step_texts(&way)
     );
-    assert!(way.steps.iter().all(|step| step.kind != StepKind::Committed));
+    assert!(way.steps.iter().all(|step| step.kind != EntryPathStepKind::Committed));
 }
 
 #[test]
@@ -405,9 +410,9 @@ fn what_a_server_was_is_told_span_by_span() {
     restart(&mut run, first.number());
     wait(&mut run, 300);
     let diagram = whole(&run);
-    let row = diagram.rows().iter().position(|row| *row == Row::Server(first)).unwrap();
+    let row = diagram.rows().iter().position(|row| *row == DiagramRow::Server(first)).unwrap();
     let labels: Vec<String> =
-        diagram.spans().iter().filter(|span| span.row == row).map(Span::label).collect();
+        diagram.spans().iter().filter(|span| span.row == row).map(RoleSpan::label).collect();
     let term = run.world().servers().iter().map(|s| s.node.term()).max().unwrap();
     assert_eq!(labels[..4], ["F·0", "C·1", "L·1", "✕·1"], "{labels:?}");
     assert_eq!(labels.last(), Some(&format!("F·{term}")));
@@ -423,7 +428,7 @@ fn a_message_that_is_held_duplicated_or_waits_for_a_paused_server_is_one_line_ea
     let from = any_leader(&mut run);
     let to = run.world().ids().find(|&id| id != from).unwrap();
     act(&mut run, Action::Send { from, to, empty: false });
-    let (message, _) = on_way(&run, from.number(), to.number()).pop().unwrap();
+    let (message, _) = in_flight_between(&run, from.number(), to.number()).pop().unwrap();
     act(&mut run, Action::Hold { message });
     act(&mut run, Action::Duplicate { message });
     wait(&mut run, 50);
@@ -432,16 +437,16 @@ fn a_message_that_is_held_duplicated_or_waits_for_a_paused_server_is_one_line_ea
     wait(&mut run, 100);
     let diagram = whole(&run);
     let line = diagram.line(message).unwrap();
-    assert_eq!(line.end, End::OnWay);
+    assert_eq!(line.end, DeliveryOutcome::OnWay);
     assert!(line.held.is_some() && line.waits.is_some() && line.sent_by.is_some());
     act(&mut run, Action::Resume { server: to });
     wait(&mut run, 100);
     let diagram = whole(&run);
     let line = diagram.line(message).unwrap();
-    assert!(matches!(line.end, End::Received(_)));
+    assert!(matches!(line.end, DeliveryOutcome::Received(_)));
     let copy = diagram.line(PacketName { copy: 1, ..message }).unwrap();
     let sender = &diagram.events()[copy.sent_by.unwrap()];
-    assert!(matches!(sender.what, What::Acted { action: Action::Duplicate { .. }, .. }));
+    assert!(matches!(sender.what, EventKind::Acted { action: Action::Duplicate { .. }, .. }));
 }
 
 #[test]
@@ -451,21 +456,21 @@ fn a_longer_stretch_is_cut_at_the_cap() {
         wait(&mut run, 1000);
     }
     assert_eq!(whole(&run).events().len(), EVENTS_MAX);
-    let empty = Diagram::new(Vec::new(), 3);
+    let empty = SpaceTimeDiagram::new(Vec::new(), 3);
     assert_eq!((empty.rows().len(), empty.lines().len(), empty.stretch_us()), (3, 0, 0..0));
-    let sheet = Sheet::new(Rc::new(empty), 500.0, 200.0, true);
+    let sheet = DiagramViewport::new(Rc::new(empty), 500.0, 200.0, true);
     assert_eq!(sheet.hit(100.0, 100.0), None);
 }
 
 /// Returns a viewport zoomed into the middle of a busy diagram.
-fn busy_sheet() -> Sheet {
+fn busy_sheet() -> DiagramViewport {
     let mut run = cluster(3, 7);
     any_leader(&mut run);
     submit(&mut run, Op::Put { key: "x".into(), value: "1".into() });
     wait(&mut run, 300);
     crash(&mut run, 2);
     wait(&mut run, 500);
-    let mut sheet = Sheet::new(Rc::new(whole(&run)), 900.0, 300.0, true);
+    let mut sheet = DiagramViewport::new(Rc::new(whole(&run)), 900.0, 300.0, true);
     sheet.zoom(6.0, 300.0);
     sheet
 }
@@ -475,30 +480,35 @@ fn the_picture_has_what_is_in_sight_and_no_more() {
     let mut sheet = busy_sheet();
     let all = picture(&sheet, None, None);
     let in_sight = sheet.places().filter(|&place| {
-        sheet.hidden_in(place).is_none() && sheet.diagram.points()[place].kind != PointKind::Lost
+        sheet.hidden_in(place).is_none() && sheet.diagram.points()[place].kind != EventPointKind::Lost
     });
     let points: usize =
         all.marks.iter().filter(|(look, _)| look.layer == 7).map(|(_, marks)| marks.len()).sum();
-    let checks: usize =
-        all.marks.iter().filter(|(look, _)| look.shape == Shape::Check).map(|(_, marks)| marks.len()).sum();
+    let checks: usize = all
+        .marks
+        .iter()
+        .filter(|(look, _)| look.shape == MarkShape::Check)
+        .map(|(_, marks)| marks.len())
+        .sum();
     assert_eq!(points - checks, in_sight.count());
     assert!(all.marks.keys().chain([]).all(|look| !look.faded));
     assert_eq!(all.names.len(), sheet.diagram.rows().len());
     // Highlighted items keep their style, and all others are dimmed.
-    let of = sheet.places().find(|&place| sheet.diagram.points()[place].kind == PointKind::Delivery).unwrap();
-    let cone = sheet.diagram.cone(of, Relation::HappenedBefore).unwrap();
-    let light = Light::of_cone(&sheet.diagram, &cone);
+    let of =
+        sheet.places().find(|&place| sheet.diagram.points()[place].kind == EventPointKind::Delivery).unwrap();
+    let cone = sheet.diagram.cone(of, CausalRelation::HappenedBefore).unwrap();
+    let light = DiagramHighlight::of_cone(&sheet.diagram, &cone);
     let lit = picture(&sheet, Some(&light), Some(of));
     let bright: usize = lit
         .marks
         .iter()
-        .filter(|(look, _)| look.layer == 7 && look.shape != Shape::Check)
+        .filter(|(look, _)| look.layer == 7 && look.shape != MarkShape::Check)
         .map(|(_, marks)| marks.len())
         .sum();
     let wanted = sheet.places().filter(|&place| {
         cone.contains(place)
             && sheet.hidden_in(place).is_none()
-            && sheet.diagram.points()[place].kind != PointKind::Lost
+            && sheet.diagram.points()[place].kind != EventPointKind::Lost
     });
     assert_eq!(bright, wanted.count());
     assert!(lit.marks.keys().any(|look| look.faded) && lit.strokes.keys().any(|look| look.faded));
@@ -528,7 +538,11 @@ fn the_svg_is_whole_has_its_own_colours_and_no_outside() {
         }
     }
     assert!(open.is_empty());
-    let none = svg(&Sheet::new(Rc::new(Diagram::new(Vec::new(), 3)), 400.0, 200.0, true), None, None);
+    let none = svg(
+        &DiagramViewport::new(Rc::new(SpaceTimeDiagram::new(Vec::new(), 3)), 400.0, 200.0, true),
+        None,
+        None,
+    );
     assert!(none.contains("No events") && none.ends_with("</svg>\n"));
 }
 
@@ -542,7 +556,7 @@ fn ten_thousand_events_at_once_are_few_enough_strokes() {
     }
     let diagram = Rc::new(whole(&run));
     let count = diagram.lines().len();
-    let mut sheet = Sheet::new(diagram, 900.0, 300.0, false);
+    let mut sheet = DiagramViewport::new(diagram, 900.0, 300.0, false);
     for _ in 0..3 {
         let picture = picture(&sheet, None, None);
         let strokes: usize = picture.strokes.values().map(Vec::len).sum();

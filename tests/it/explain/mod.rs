@@ -4,4 +4,4 @@ mod diagram;
 mod questions;
 mod rare_sentences;
 mod sentences;
-mod tape_picture;
+mod term_history_layout;

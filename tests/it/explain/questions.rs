@@ -1,7 +1,7 @@
 //! Every question has the right answer: in states that were prepared, in the past, in branches, and with rules off.
 //!
 //! `tests/questions/answers.txt` has the answers word by word, each below its state. They are recorded output, so they
-//! show a change and prove nothing. The other tests here check facts in the answers, and `tests/storms/claims.rs` checks
+//! show a change and prove nothing. The other tests here check facts in the answers, and `tests/storms/sentence_claims.rs` checks
 //! what sentences claim.
 //! `tests/page/questions.test.mjs` asks some of these questions on the page.
 
@@ -12,19 +12,19 @@ use common::{s, settle, state_with, without};
 use wavetank::collections::Map;
 use wavetank::kv::Op;
 use wavetank::questions::{
-    AboutServer, Asked, Fate, Meant, Occasion, Question, Slot, TERMS, about_event, about_message,
-    about_server, arrival, find, now, story,
+    LogEntryRef, OccurrenceKind, QuestionAtEvent, RunQuestion, SearchMatch, ServerQuestion, TERMS,
+    WhatIfDelivery, about_event, about_message, about_server, arrival, entry_history, find, now,
 };
-use wavetank::raft::{Change, Index, Rule, ServerId, ServerSet, Term, Timer};
-use wavetank::sim::{Action, ClientId, Options, PacketName, Setup};
-use wavetank::timeline::{Actor, Document, Run, Start, Target, Timeline};
+use wavetank::raft::{ConfigChange, Index, Rule, ServerId, ServerSet, Term, Timer};
+use wavetank::sim::{Action, ClientId, PacketName, Setup, SimOptions};
+use wavetank::timeline::{Run, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
 
-fn slot(index: u64) -> Slot {
-    Slot { index: Index(index), log: None }
+fn slot(index: u64) -> LogEntryRef {
+    LogEntryRef { index: Index(index), log: None }
 }
 
-fn slot_of(server: u8, index: u64) -> Slot {
-    Slot { index: Index(index), log: Some(s(server)) }
+fn slot_of(server: u8, index: u64) -> LogEntryRef {
+    LogEntryRef { index: Index(index), log: Some(s(server)) }
 }
 
 fn put(key: &str, value: &str) -> Action {
@@ -73,8 +73,8 @@ fn exchange(run: &mut Run, from: u8, to: u8) {
 }
 
 /// Five servers after their first election.
-fn elected(options: Options) -> Run {
-    let mut run = Run::from_start(&Setup { options, ..Setup::new(5, 7) }, Start::Empty).unwrap();
+fn elected(options: SimOptions) -> Run {
+    let mut run = Run::from_start(&Setup { options, ..Setup::new(5, 7) }, StartState::Empty).unwrap();
     run.run_until(400_000);
     run
 }
@@ -88,11 +88,11 @@ fn run_for(run: &mut Run, ms: u64) {
 }
 
 /// A description of a state, the run in that state, and the questions to ask.
-type Case = (&'static str, Run, Vec<Question>);
+type QuestionCase = (&'static str, Run, Vec<RunQuestion>);
 
 /// Five servers in ordinary time: an election, a write, a crash, a partition.
-fn in_time() -> Vec<Case> {
-    let first = elected(Options::default());
+fn in_time() -> Vec<QuestionCase> {
+    let first = elected(SimOptions::default());
     let old = leader(&first);
     let servers = |run: &Run| run.world().ids().collect::<Vec<_>>();
 
@@ -128,105 +128,105 @@ fn in_time() -> Vec<Case> {
             "five servers after their first election",
             first,
             vec![
-                Question::Progress,
-                Question::Believes,
-                Question::Elections,
-                Question::Server(AboutServer::LEADS, s(old)),
-                Question::Server(AboutServer::ELECTED, s(old)),
-                Question::Server(AboutServer::TIMED_OUT, s(old)),
-                Question::Server(AboutServer::TIMED_OUT, s(mate)),
-                Question::Server(AboutServer::STEPPED_DOWN, s(old)),
-                Question::Vote { voter: s(mate), candidate: s(old) },
-                Question::Vote { voter: s(old), candidate: s(mate) },
-                Question::Server(AboutServer::REJECTED, s(mate)),
-                Question::Server(AboutServer::NEXT, s(mate)),
-                Question::Server(AboutServer::SURVIVES, s(mate)),
-                Question::Committed(slot(1)),
-                Question::Safe(slot(1)),
-                Question::Erased(slot(1)),
-                Question::Client(ClientId(1)),
-                Question::Term(Term(1)),
-                Question::Term(Term(2)),
+                RunQuestion::Progress,
+                RunQuestion::Believes,
+                RunQuestion::Elections,
+                RunQuestion::Server(ServerQuestion::LEADS, s(old)),
+                RunQuestion::Server(ServerQuestion::ELECTED, s(old)),
+                RunQuestion::Server(ServerQuestion::TIMED_OUT, s(old)),
+                RunQuestion::Server(ServerQuestion::TIMED_OUT, s(mate)),
+                RunQuestion::Server(ServerQuestion::STEPPED_DOWN, s(old)),
+                RunQuestion::Vote { voter: s(mate), candidate: s(old) },
+                RunQuestion::Vote { voter: s(old), candidate: s(mate) },
+                RunQuestion::Server(ServerQuestion::REJECTED, s(mate)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(mate)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(mate)),
+                RunQuestion::Committed(slot(1)),
+                RunQuestion::Safe(slot(1)),
+                RunQuestion::Erased(slot(1)),
+                RunQuestion::Client(ClientId(1)),
+                RunQuestion::Term(Term(1)),
+                RunQuestion::Term(Term(2)),
             ],
         ),
         (
             "a write is on its way to a majority",
             waiting,
             vec![
-                Question::Client(ClientId(1)),
-                Question::Committed(slot(1)),
-                Question::Safe(slot(1)),
-                Question::Server(AboutServer::NEXT, s(mate)),
-                Question::Server(AboutServer::SURVIVES, s(old)),
+                RunQuestion::Client(ClientId(1)),
+                RunQuestion::Committed(slot(1)),
+                RunQuestion::Safe(slot(1)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(mate)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(old)),
             ],
         ),
         (
             "the write is committed",
             written,
             vec![
-                Question::Client(ClientId(1)),
-                Question::Committed(slot(1)),
-                Question::Committed(slot_of(mate, 1)),
-                Question::Safe(slot(1)),
-                Question::Server(AboutServer::SURVIVES, s(old)),
+                RunQuestion::Client(ClientId(1)),
+                RunQuestion::Committed(slot(1)),
+                RunQuestion::Committed(slot_of(mate, 1)),
+                RunQuestion::Safe(slot(1)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(old)),
             ],
         ),
         (
             "the leader has just crashed",
             just_crashed,
             vec![
-                Question::Progress,
-                Question::Server(AboutServer::LEADS, s(old)),
-                Question::Server(AboutServer::LEADS, s(mate)),
-                Question::Server(AboutServer::STEPPED_DOWN, s(old)),
-                Question::Elections,
-                Question::Server(AboutServer::NEXT, s(mate)),
-                Question::Server(AboutServer::SURVIVES, s(old)),
+                RunQuestion::Progress,
+                RunQuestion::Server(ServerQuestion::LEADS, s(old)),
+                RunQuestion::Server(ServerQuestion::LEADS, s(mate)),
+                RunQuestion::Server(ServerQuestion::STEPPED_DOWN, s(old)),
+                RunQuestion::Elections,
+                RunQuestion::Server(ServerQuestion::NEXT, s(mate)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(old)),
             ],
         ),
         (
             "another server leads after the crash",
             crashed,
             vec![
-                Question::Progress,
-                Question::Believes,
-                Question::Server(AboutServer::LEADS, s(new)),
-                Question::Server(AboutServer::LEADS, s(mate)),
-                Question::Server(AboutServer::TIMED_OUT, s(new)),
-                Question::Term(Term(2)),
-                Question::Server(AboutServer::NEXT, s(old)),
+                RunQuestion::Progress,
+                RunQuestion::Believes,
+                RunQuestion::Server(ServerQuestion::LEADS, s(new)),
+                RunQuestion::Server(ServerQuestion::LEADS, s(mate)),
+                RunQuestion::Server(ServerQuestion::TIMED_OUT, s(new)),
+                RunQuestion::Term(Term(2)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(old)),
             ],
         ),
         (
             "a partition leaves the old leader with a minority",
             two_leaders,
             vec![
-                Question::Progress,
-                Question::Believes,
-                Question::Server(AboutServer::LEADS, s(old)),
-                Question::Server(AboutServer::TIMED_OUT, s(newer)),
-                Question::Committed(slot_of(old, 2)),
-                Question::Committed(slot(2)),
-                Question::Safe(slot_of(old, 2)),
-                Question::Server(AboutServer::NEXT, s(old)),
-                Question::Client(ClientId(1)),
+                RunQuestion::Progress,
+                RunQuestion::Believes,
+                RunQuestion::Server(ServerQuestion::LEADS, s(old)),
+                RunQuestion::Server(ServerQuestion::TIMED_OUT, s(newer)),
+                RunQuestion::Committed(slot_of(old, 2)),
+                RunQuestion::Committed(slot(2)),
+                RunQuestion::Safe(slot_of(old, 2)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(old)),
+                RunQuestion::Client(ClientId(1)),
             ],
         ),
         (
             "the partition has ended",
             parted,
             vec![
-                Question::Server(AboutServer::STEPPED_DOWN, s(old)),
-                Question::Erased(slot_of(old, 2)),
-                Question::Erased(slot(2)),
-                Question::Client(ClientId(1)),
+                RunQuestion::Server(ServerQuestion::STEPPED_DOWN, s(old)),
+                RunQuestion::Erased(slot_of(old, 2)),
+                RunQuestion::Erased(slot(2)),
+                RunQuestion::Client(ClientId(1)),
             ],
         ),
     ]
 }
 
 /// Cases that start from shorthand states, with messages delivered manually.
-fn typed() -> Vec<Case> {
+fn typed() -> Vec<QuestionCase> {
     // The voter's log is newer; another voter has voted already.
     let mut refused = by_hand("S1:F2 11 / S2:F2 122 c1 / S3:F2 11", &[]);
     stand(&mut refused, 1);
@@ -286,98 +286,98 @@ fn typed() -> Vec<Case> {
             "a voter with a newer log, and one that has voted",
             refused,
             vec![
-                Question::Vote { voter: s(2), candidate: s(1) },
-                Question::Vote { voter: s(3), candidate: s(1) },
-                Question::Vote { voter: s(3), candidate: s(2) },
-                Question::Server(AboutServer::TIMED_OUT, s(1)),
-                Question::Server(AboutServer::LEADS, s(1)),
-                Question::Server(AboutServer::SURVIVES, s(3)),
+                RunQuestion::Vote { voter: s(2), candidate: s(1) },
+                RunQuestion::Vote { voter: s(3), candidate: s(1) },
+                RunQuestion::Vote { voter: s(3), candidate: s(2) },
+                RunQuestion::Server(ServerQuestion::TIMED_OUT, s(1)),
+                RunQuestion::Server(ServerQuestion::LEADS, s(1)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(3)),
             ],
         ),
         (
             "four servers, and two candidates share the votes",
             split,
             vec![
-                Question::Term(Term(2)),
-                Question::Vote { voter: s(3), candidate: s(2) },
-                Question::Progress,
-                Question::Believes,
+                RunQuestion::Term(Term(2)),
+                RunQuestion::Vote { voter: s(3), candidate: s(2) },
+                RunQuestion::Progress,
+                RunQuestion::Believes,
             ],
         ),
         (
             "a candidate with a shorter log and an older term",
             outdated,
             vec![
-                Question::Vote { voter: s(2), candidate: s(1) },
-                Question::Vote { voter: s(3), candidate: s(1) },
+                RunQuestion::Vote { voter: s(2), candidate: s(1) },
+                RunQuestion::Vote { voter: s(3), candidate: s(1) },
             ],
         ),
         (
             "the newest log is down",
             who_can_win,
             vec![
-                Question::Elections,
-                Question::Server(AboutServer::WINS, s(1)),
-                Question::Server(AboutServer::WINS, s(2)),
-                Question::Server(AboutServer::WINS, s(3)),
+                RunQuestion::Elections,
+                RunQuestion::Server(ServerQuestion::WINS, s(1)),
+                RunQuestion::Server(ServerQuestion::WINS, s(2)),
+                RunQuestion::Server(ServerQuestion::WINS, s(3)),
             ],
         ),
         (
             "Figure 6: a log that is behind",
             behind,
             vec![
-                Question::Server(AboutServer::REJECTED, s(2)),
-                Question::Server(AboutServer::NEXT, s(2)),
-                Question::Server(AboutServer::NEXT, s(1)),
-                Question::Committed(slot(8)),
-                Question::Safe(slot(8)),
+                RunQuestion::Server(ServerQuestion::REJECTED, s(2)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(2)),
+                RunQuestion::Server(ServerQuestion::NEXT, s(1)),
+                RunQuestion::Committed(slot(8)),
+                RunQuestion::Safe(slot(8)),
             ],
         ),
         (
             "Figure 7: entries that conflict",
             conflict,
             vec![
-                Question::Server(AboutServer::REJECTED, s(3)),
-                Question::Erased(slot_of(3, 3)),
-                Question::Committed(slot(4)),
+                RunQuestion::Server(ServerQuestion::REJECTED, s(3)),
+                RunQuestion::Erased(slot_of(3, 3)),
+                RunQuestion::Committed(slot(4)),
             ],
         ),
         (
             "Figure 8: an entry of an older term on a majority",
             figure8,
-            vec![Question::Committed(slot(2)), Question::Safe(slot(2)), Question::Safe(slot(1))],
+            vec![RunQuestion::Committed(slot(2)), RunQuestion::Safe(slot(2)), RunQuestion::Safe(slot(1))],
         ),
         (
             "Figure 8: an entry on a majority is overwritten",
             overwritten,
-            vec![Question::Erased(slot_of(1, 2))],
+            vec![RunQuestion::Erased(slot_of(1, 2))],
         ),
         (
             "a leader of an older term",
             old_leader,
             vec![
-                Question::Server(AboutServer::REJECTED, s(3)),
-                Question::Server(AboutServer::STEPPED_DOWN, s(1)),
-                Question::Server(AboutServer::ELECTED, s(2)),
+                RunQuestion::Server(ServerQuestion::REJECTED, s(3)),
+                RunQuestion::Server(ServerQuestion::STEPPED_DOWN, s(1)),
+                RunQuestion::Server(ServerQuestion::ELECTED, s(2)),
             ],
         ),
-        ("a leader without a majority", quorum, vec![Question::Progress, Question::Committed(slot(2))]),
+        ("a leader without a majority", quorum, vec![RunQuestion::Progress, RunQuestion::Committed(slot(2))]),
         (
             "nobody can win",
             nobody,
             vec![
-                Question::Server(AboutServer::WINS, s(1)),
-                Question::Progress,
-                Question::Elections,
-                Question::Server(AboutServer::LEADS, s(1)),
-                Question::Client(ClientId(1)),
+                RunQuestion::Server(ServerQuestion::WINS, s(1)),
+                RunQuestion::Progress,
+                RunQuestion::Elections,
+                RunQuestion::Server(ServerQuestion::LEADS, s(1)),
+                RunQuestion::Client(ClientId(1)),
             ],
         ),
     ]
 }
 
 /// Cases in which a rule is off.
-fn with_rules_off() -> Vec<Case> {
+fn with_rules_off() -> Vec<QuestionCase> {
     let mut any_log = by_hand("S1:F2 11 c1 / S2:F2 122 c2 / S3:F2 122 c3", &[Rule::LogUpToDate]);
     stand(&mut any_log, 1);
     deliver(&mut any_log, 1, 3);
@@ -413,37 +413,40 @@ fn with_rules_off() -> Vec<Case> {
             "logs do not matter for votes",
             any_log,
             vec![
-                Question::Vote { voter: s(3), candidate: s(1) },
-                Question::Server(AboutServer::ELECTED, s(1)),
-                Question::Server(AboutServer::WINS, s(1)),
-                Question::Safe(slot_of(3, 2)),
+                RunQuestion::Vote { voter: s(3), candidate: s(1) },
+                RunQuestion::Server(ServerQuestion::ELECTED, s(1)),
+                RunQuestion::Server(ServerQuestion::WINS, s(1)),
+                RunQuestion::Safe(slot_of(3, 2)),
             ],
         ),
         (
             "Figure 8, and entries of older terms are committed by counting",
             figure8,
-            vec![Question::Committed(slot(2)), Question::Safe(slot(2))],
+            vec![RunQuestion::Committed(slot(2)), RunQuestion::Safe(slot(2))],
         ),
         (
             "votes and logs do not survive a crash",
             forgetful,
             vec![
-                Question::Server(AboutServer::SURVIVES, s(2)),
-                Question::Server(AboutServer::SURVIVES, s(3)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(2)),
+                RunQuestion::Server(ServerQuestion::SURVIVES, s(3)),
             ],
         ),
         (
             "a vote counts twice",
             twice,
-            vec![Question::Server(AboutServer::ELECTED, s(1)), Question::Server(AboutServer::LEADS, s(1))],
+            vec![
+                RunQuestion::Server(ServerQuestion::ELECTED, s(1)),
+                RunQuestion::Server(ServerQuestion::LEADS, s(1)),
+            ],
         ),
     ]
 }
 
 /// Cases that ask what would happen if a message were dropped, late or first.
-fn messages() -> Vec<Case> {
+fn messages() -> Vec<QuestionCase> {
     // One server is down, so that the other one's vote decides.
-    let mut election = Run::from_start(&Setup::new(3, 7), Start::Empty).unwrap();
+    let mut election = Run::from_start(&Setup::new(3, 7), StartState::Empty).unwrap();
     act(&mut election, Action::Crash { server: s(3) });
     let request = |run: &Run| {
         let mut names: Vec<_> = run.world().network().packets().map(|packet| packet.name).collect();
@@ -455,17 +458,17 @@ fn messages() -> Vec<Case> {
     }
     let vote = request(&election).unwrap();
 
-    let mut writing = elected(Options::default());
+    let mut writing = elected(SimOptions::default());
     act(&mut writing, put("x", "1"));
     let command = writing.world().network().packets().map(|packet| packet.name).max().unwrap();
 
-    let mut heard = elected(Options::default());
+    let mut heard = elected(SimOptions::default());
     let old = leader(&heard);
     act(&mut heard, Action::Fire { server: s(old), timer: Timer::Heartbeat });
     let beats = heard.world().network().packets().map(|packet| packet.name);
     let heartbeat = beats.filter(|name| name.from.server() == Some(s(old))).min().unwrap();
 
-    let fates = |message| Fate::ALL.map(|fate| Question::WhatIf(message, fate)).into();
+    let fates = |message| WhatIfDelivery::ALL.map(|fate| RunQuestion::WhatIf(message, fate)).into();
     vec![
         ("one of three servers is down, and the first vote request is on its way", election, fates(vote)),
         ("a client's write is on its way", writing, fates(command)),
@@ -473,13 +476,13 @@ fn messages() -> Vec<Case> {
     ]
 }
 
-fn cases() -> Vec<Case> {
+fn cases() -> Vec<QuestionCase> {
     [in_time(), typed(), with_rules_off(), messages()].into_iter().flatten().collect()
 }
 
 /// Formats an answer with all its fields, for the golden file.
-fn written(run: &Run, question: Question) -> String {
-    let asked = Asked::from(question);
+fn written(run: &Run, question: RunQuestion) -> String {
+    let asked = QuestionAtEvent::from(question);
     let answer = asked.answer(run);
     let mut text = format!("? {}\n  {}\n", asked.label(run), answer.text);
     answer.points.iter().for_each(|point| text.push_str(&format!("  - {point}\n")));
@@ -513,8 +516,9 @@ fn every_question_has_the_exact_answer_in_states_that_were_prepared() {
 /// The same states as recordings: the page's tests open them and ask the same questions there.
 #[test]
 fn the_states_are_there_for_the_tests_of_the_page() {
-    let written =
-        |(state, run, _): Case| format!("{state:?}: {}", serde_json::to_string(&run.recording()).unwrap());
+    let written = |(state, run, _): QuestionCase| {
+        format!("{state:?}: {}", serde_json::to_string(&run.recording()).unwrap())
+    };
     let runs: Vec<String> = cases().into_iter().map(written).collect();
     let text = format!("{{\n{}\n}}\n", runs.join(",\n"));
     if text != include_str!("../../questions/runs.json") {
@@ -556,7 +560,7 @@ fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
 /// Returns the text of the best match for a query.
 fn found(run: &Run, text: &str) -> String {
     match find(run, text, []).first() {
-        Some(Meant::Question(asked)) => asked.label(run).to_string(),
+        Some(SearchMatch::Question(asked)) => asked.label(run).to_string(),
         _ => "nothing".into(),
     }
 }
@@ -572,7 +576,7 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
         for typed in ["why was a vote refused", "refused vote", "why did s2 refuse to vote for s1"] {
             assert_eq!(found(&run, typed), "Why did S2 not vote for S1?", "{typed}");
         }
-        let Meant::Question(asked) = find(&run, "refused vote", [])[0] else { panic!("no question") };
+        let SearchMatch::Question(asked) = find(&run, "refused vote", [])[0] else { panic!("no question") };
         assert!(asked.answer(&run).text.starts_with("In term 2, S2 "));
         stand(&mut run, 1);
         deliver(&mut run, 1, 2);
@@ -583,7 +587,7 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
 /// The answer to the first question that is found.
 fn answer_to(run: &Run, text: &str) -> String {
     match find(run, text, []).first() {
-        Some(Meant::Question(asked)) => asked.answer(run).text,
+        Some(SearchMatch::Question(asked)) => asked.answer(run).text,
         _ => "nothing".into(),
     }
 }
@@ -605,7 +609,7 @@ fn a_question_about_something_that_has_not_happened_says_so() {
     let expected = cases.map(|(_, none)| format!("{none} so far in this run."));
     assert_eq!(cases.map(|(typed, _)| answer_to(&run, typed)), expected);
     // Granted votes and committed entries do not hide that.
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     act(&mut run, put("x", "1"));
     run_for(&mut run, 300);
     for at in [0, 1, 4, 7, 8] {
@@ -615,11 +619,11 @@ fn a_question_about_something_that_has_not_happened_says_so() {
 
 #[test]
 fn what_has_not_happened_happens_in_the_example_that_the_answer_offers() {
-    for occasion in Occasion::ALL {
-        let example = |run: &Run| Asked::from(Question::Last(occasion)).answer(run).example;
+    for occasion in OccurrenceKind::ALL {
+        let example = |run: &Run| QuestionAtEvent::from(RunQuestion::Last(occasion)).answer(run).example;
         let name = example(&by_hand("S1 / S2 / S3", &[])).unwrap();
         let path = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
-        let document = Document::from_text(&std::fs::read_to_string(path).unwrap()).unwrap();
+        let document = RunDocument::from_text(&std::fs::read_to_string(path).unwrap()).unwrap();
         let run = Run::replay(&document.branches[0].recording).unwrap();
         assert_eq!(example(&run), None, "{occasion:?}");
     }
@@ -644,7 +648,7 @@ fn a_question_without_names_means_the_last_time_that_it_happened() {
 
 #[test]
 fn typed_questions_are_understood_in_any_words_and_with_mistakes() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     for key in ["a", "b", "c"] {
         act(&mut run, put(key, "1"));
     }
@@ -679,11 +683,11 @@ fn typed_questions_are_understood_in_any_words_and_with_mistakes() {
 
 #[test]
 fn answers_are_true_of_the_moment_in_the_past_and_in_branches() {
-    let mut timeline = Timeline::new(&Setup::new(5, 7), Start::Empty).unwrap();
+    let mut timeline = Timeline::new(&Setup::new(5, 7), StartState::Empty).unwrap();
     timeline.run_until(400_000);
     let old = leader(timeline.run());
     let leads = |timeline: &Timeline| {
-        Asked::from(Question::Server(AboutServer::LEADS, s(old))).answer(timeline.run()).text
+        QuestionAtEvent::from(RunQuestion::Server(ServerQuestion::LEADS, s(old))).answer(timeline.run()).text
     };
     let elected = leads(&timeline);
     assert!(elected.starts_with(&format!("S{old} was elected leader of term 1 at ")), "{elected}");
@@ -691,19 +695,19 @@ fn answers_are_true_of_the_moment_in_the_past_and_in_branches() {
     timeline.run_until(1_500_000);
     assert_eq!(leads(&timeline), format!("S{old} has been down since 400.00 ms."));
     // Seek to before the crash, and continue in a new branch.
-    assert!(timeline.seek(Target::Time(399_000), u64::MAX));
+    assert!(timeline.seek(SeekTarget::Time(399_000), u64::MAX));
     assert_eq!(leads(&timeline), elected);
     timeline.act(put("x", "1")).unwrap();
     timeline.run_until(1_500_000);
     assert_eq!(timeline.branches().count(), 2);
     assert_eq!(leads(&timeline), elected);
-    let progress = Asked::from(Question::Progress).answer(timeline.run()).text;
+    let progress = QuestionAtEvent::from(RunQuestion::Progress).answer(timeline.run()).text;
     assert!(progress.starts_with(&format!("Yes. S{old} leads term 1")), "{progress}");
 }
 
 #[test]
 fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     let old = leader(&run);
     act(&mut run, Action::Crash { server: s(old) });
     run_for(&mut run, 1000);
@@ -712,7 +716,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
     act(&mut run, Action::Crash { server: s(new) });
     run_for(&mut run, 1500);
     // Follow the suggested questions from the current leader back to the first crash.
-    let mut asked = Asked::from(Question::Server(AboutServer::ELECTED, s(new)));
+    let mut asked = QuestionAtEvent::from(RunQuestion::Server(ServerQuestion::ELECTED, s(new)));
     let mut told = Vec::new();
     for _ in 0..3 {
         let answer = asked.answer(&run);
@@ -727,7 +731,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
 
 #[test]
 fn an_event_knows_its_question() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     act(&mut run, put("x", "1"));
     run_for(&mut run, 300);
     let asked = run.events().iter().filter_map(|event| about_event(&run, event));
@@ -743,13 +747,16 @@ fn every_offered_question_has_an_answer_and_a_label() {
     for (state, run, _) in cases() {
         let digest = run.digest();
         let packets = run.world().network().packets().map(|packet| packet.name).take(1);
-        let mut questions: Vec<Question> = run.world().ids().flat_map(|id| about_server(&run, id)).collect();
+        let mut questions: Vec<RunQuestion> =
+            run.world().ids().flat_map(|id| about_server(&run, id)).collect();
         questions.extend(packets.flat_map(about_message));
         questions.extend(now(&run));
-        questions.extend(TERMS.map(Question::Meaning));
+        questions.extend(TERMS.map(RunQuestion::Meaning));
         for question in questions {
-            let (label, answer) =
-                (Asked::from(question).label(&run).to_string(), Asked::from(question).answer(&run));
+            let (label, answer) = (
+                QuestionAtEvent::from(question).label(&run).to_string(),
+                QuestionAtEvent::from(question).answer(&run),
+            );
             assert!(label.ends_with('?') && !label.contains('{'), "{state}: {label}");
             assert!(answer.text.ends_with(['.', '‘']), "{state}: {label} {}", answer.text);
             assert!(!answer.text.contains("answer-"), "{state}: {}", answer.text);
@@ -766,11 +773,11 @@ fn every_offered_question_has_an_answer_and_a_label() {
 
 #[test]
 fn a_run_that_loses_an_entry_loses_it() {
-    let lost = |(state, run, questions): (&str, Run, Vec<Question>)| {
+    let lost = |(state, run, questions): (&str, Run, Vec<RunQuestion>)| {
         let mut count = 0;
         for question in questions {
-            let Question::Safe(slot) = question else { continue };
-            let Some(shown) = Asked::from(question).answer(&run).run else { continue };
+            let RunQuestion::Safe(slot) = question else { continue };
+            let Some(shown) = QuestionAtEvent::from(question).answer(&run).run else { continue };
             let of = |server: &wavetank::sim::Server| server.node.log().term_at(slot.index);
             let leader = run.world().servers().iter().find(|it| it.up && it.node.is_leader()).and_then(of);
             let had = match slot.log {
@@ -807,11 +814,11 @@ fn a_message_is_tried_before_it_arrives() {
 
 #[test]
 fn an_entry_has_a_story() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     let leader = leader(&run);
     act(&mut run, put("x", "1"));
     run_for(&mut run, 300);
-    let story = story(&run, Index(1), Term(1));
+    let story = entry_history(&run, Index(1), Term(1));
     let (creator, created_us, _) = story.created.unwrap();
     assert_eq!((creator, story.copies), (s(leader), ServerSet::first(5)));
     assert_eq!(story.op.unwrap().to_string(), "x←1");
@@ -831,7 +838,7 @@ fn votes_are_split_once_no_candidate_can_win() {
     assert_eq!(split(&run), Some(term));
     deliver(&mut run, 1, 2);
     deliver(&mut run, 2, 1);
-    let refused = Question::Vote { voter: s(2), candidate: s(1) };
+    let refused = RunQuestion::Vote { voter: s(2), candidate: s(1) };
     assert_eq!(about_server(&run, s(1))[0], refused, "what matters to a candidate is asked first");
     // The next timeout begins another term, which can be won.
     stand(&mut run, 1);
@@ -850,7 +857,7 @@ fn who_was_elected_is_told_with_the_other_candidates() {
     stand(&mut run, 2);
     deliver(&mut run, 1, 3);
     deliver(&mut run, 3, 1);
-    let answer = Asked::from(Question::Server(AboutServer::ELECTED, s(1))).answer(&run);
+    let answer = QuestionAtEvent::from(RunQuestion::Server(ServerQuestion::ELECTED, s(1))).answer(&run);
     let [other] = &answer.points[..] else { panic!("{:?}", answer.points) };
     assert!(other.starts_with("S2 also started an election for term 2 at "), "{other}");
     assert!(other.ends_with("(votes: S2)."), "{other}");
@@ -881,12 +888,12 @@ fn a_deposed_leader_that_loses_an_entry_is_asked_about_the_entry_and_then_about_
     deliver(&mut run, 4, 1);
     let mut of_it = run.events().iter().rev().filter(|event| event.server == Some(s(1)));
     let asked = of_it.find_map(|event| about_event(&run, event)).unwrap();
-    assert_eq!(asked.question, Question::Erased(slot_of(1, 1)));
+    assert_eq!(asked.question, RunQuestion::Erased(slot_of(1, 1)));
     let next = asked
         .answer(&run)
         .then
         .into_iter()
-        .find(|next| next.question == Question::Server(AboutServer::STEPPED_DOWN, s(1)));
+        .find(|next| next.question == RunQuestion::Server(ServerQuestion::STEPPED_DOWN, s(1)));
     let answer = next.unwrap().answer(&run).text;
     assert!(answer.contains("S4 had begun term 2"), "{answer}");
     // A query may name an entry by its command instead of its index.

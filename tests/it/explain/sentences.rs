@@ -2,19 +2,19 @@
 
 use wavetank::check::Property;
 use wavetank::explain::{
-    Kind, Scene, Sentence, ballot, because, decided_by, decides, sentence, who_believes, why_not_committed,
-    why_vote, would_vote,
+    EventCategory, EventSentence, TraceContext, decided_by, decides, describe_guard, forecast_election,
+    sentence, who_believes, why_not_committed, why_vote, would_vote,
 };
 use wavetank::kv::Op;
 use wavetank::raft::{Guard, Index, Rule, Rules, ServerId, ServerSet, Timer};
-use wavetank::sim::{Action, Event, Setup, What};
-use wavetank::timeline::{Run, Start};
+use wavetank::sim::{Action, Event, EventKind, Setup};
+use wavetank::timeline::{Run, StartState};
 
 mod caption;
-mod matters;
-mod stories;
-mod storms;
-mod truth;
+mod extensions;
+mod fault_runs;
+mod key_events;
+mod regressions;
 
 fn s(n: u8) -> ServerId {
     ServerId::new(n).unwrap()
@@ -33,7 +33,7 @@ fn put(key: &str, value: &str) -> Action {
 fn by_hand(state: &str, off: &[Rule]) -> Run {
     let servers = state.split('/').count() as u8;
     let setup = Setup { rules_off: Rules::without(off), ..Setup::new(servers, 1) };
-    let mut run = Run::from_start(&setup, Start::State(state.into())).unwrap();
+    let mut run = Run::from_start(&setup, StartState::State(state.into())).unwrap();
     run.act(Action::Manual { on: true }).unwrap();
     run
 }
@@ -81,15 +81,15 @@ fn begins_in_capitals(text: &str) -> bool {
 }
 
 fn said(run: &Run, event: &Event) -> String {
-    sentence(event, Scene::of(run)).to_string()
+    sentence(event, TraceContext::of(run)).to_string()
 }
 
-fn sentences(run: &Run) -> Vec<Sentence> {
-    run.events().iter().map(|event| sentence(event, Scene::of(run))).collect()
+fn sentences(run: &Run) -> Vec<EventSentence> {
+    run.events().iter().map(|event| sentence(event, TraceContext::of(run))).collect()
 }
 
 /// An end-to-end case for one rule: its explanation, and the effect of turning it off.
-struct Slice {
+struct RuleExplanationCase {
     rule: Rule,
     state: &'static str,
     act: fn(&mut Run),
@@ -101,8 +101,8 @@ struct Slice {
     falls: Option<Property>,
 }
 
-const SLICES: &[Slice] = &[
-    Slice {
+const SLICES: &[RuleExplanationCase] = &[
+    RuleExplanationCase {
         rule: Rule::RefuseStaleVoteRequest,
         state: "S1:F1 1 / S2:F1 1 / S3:F4 1",
         act: |run| {
@@ -113,7 +113,7 @@ const SLICES: &[Slice] = &[
         on: "S3 refuses to vote for S1 in term 2: it is already in term 4 (§5.1).",
         falls: None,
     },
-    Slice {
+    RuleExplanationCase {
         rule: Rule::OneVotePerTerm,
         state: "S1:F1 1 / S2:F1 1 / S3:F1 1",
         act: |run| {
@@ -128,7 +128,7 @@ const SLICES: &[Slice] = &[
         on: "S3 refuses to vote for S2 in term 2: it has voted for S1 (§5.2).",
         falls: Some(Property::ElectionSafety),
     },
-    Slice {
+    RuleExplanationCase {
         rule: Rule::LogUpToDate,
         state: "S1:F2 11 c1 / S2:F2 122 c2 / S3:F2 122 c3",
         act: |run| {
@@ -140,7 +140,7 @@ const SLICES: &[Slice] = &[
         on: "S3 refuses to vote for S1 in term 3: S1's log is out of date. S1's last entry is from term 1, and S3's is from term 2 (§5.4.1).",
         falls: Some(Property::LeaderCompleteness),
     },
-    Slice {
+    RuleExplanationCase {
         rule: Rule::MatchFromRequest,
         state: "S1:L2 11 c2 / S2:F1 11 / S3:F1 11",
         act: |run| {
@@ -161,7 +161,7 @@ const SLICES: &[Slice] = &[
         on: "S2 confirms to S1 that their logs match up to entry 2 (§5.3).",
         falls: Some(Property::LeaderCompleteness),
     },
-    Slice {
+    RuleExplanationCase {
         rule: Rule::VoteSurvivesCrash,
         state: "S1:F1 1 / S2:F1 1 / S3:F1 1",
         act: |run| {
@@ -186,7 +186,7 @@ fn a_decision_is_explained_with_both_values() {
         let mut run = by_hand(slice.state, &[]);
         (slice.act)(&mut run);
         let event = deciding(&run, slice.rule);
-        let words = because(guard_of(event, slice.rule));
+        let words = describe_guard(guard_of(event, slice.rule));
         assert!(words.starts_with(slice.because), "{}: {words}", slice.rule);
         assert!(said(&run, event).starts_with(slice.on), "{}: {}", slice.rule, said(&run, event));
     }
@@ -204,7 +204,7 @@ fn with_its_rule_off_the_step_passes_and_a_promise_falls() {
         let event = deciding(&broken, slice.rule);
         let guard = guard_of(event, slice.rule);
         assert!(guard.broken(), "{}", slice.rule);
-        assert!(because(guard).contains(". The rule is off, so "), "{}", because(guard));
+        assert!(describe_guard(guard).contains(". The rule is off, so "), "{}", describe_guard(guard));
         assert!(said(&broken, event).contains("A rule is off here"), "{}", said(&broken, event));
         let fallen: Vec<Property> = broken.violations().iter().map(|violation| violation.property).collect();
         // A more basic property may be violated first.
@@ -282,11 +282,11 @@ fn every_event_of_a_busy_run_is_one_sentence_of_a_known_kind() {
         assert!(!text.contains("..") && !text.contains("  "), "{text}");
         assert!(!text.contains("none has") && !text.contains(": none"), "{text} {event:?}");
         assert_eq!(sentence.about.event, event.id);
-        let raft = event.server.is_some() && !matches!(event.what, What::Acted { .. });
+        let raft = event.server.is_some() && !matches!(event.what, EventKind::Acted { .. });
         assert!(!raft || !sentence.sections.is_empty(), "{text} has its section");
         assert!(event.server.is_none_or(|server| sentence.servers.contains(server)), "{text}");
     }
-    for kind in Kind::ALL {
+    for kind in EventCategory::ALL {
         assert!(all.iter().any(|sentence| sentence.kind == kind), "no sentence about {}", kind.name());
     }
 }
@@ -327,7 +327,7 @@ fn a_commit_names_those_whose_copies_counted_then_and_not_those_of_today() {
             deliver(&mut run, from, to);
         }
     }
-    let text = sentences(&run).iter().find(|s| s.kind == Kind::Commit).unwrap().to_string();
+    let text = sentences(&run).iter().find(|s| s.kind == EventCategory::Commit).unwrap().to_string();
     assert_eq!(
         text,
         "S1 commits entries 1–2. It has confirmations from 3 of 5 servers: S1, S2 and S4 (§5.3, §5.4.2)."
@@ -446,12 +446,12 @@ fn a_vote_is_tried_on_clones_and_agrees_with_what_then_happens() {
 #[test]
 fn who_can_win_is_answered_with_names_and_reasons() {
     let run = by_hand("S1:x4 1122224 / S2:F3 1113 / S3:F2 11222 / S4:F1 1 / S5:F2 112222", &[]);
-    let wins = |n| ballot(run.world(), s(n)).map(|ballot| ballot.wins);
+    let wins = |n| forecast_election(run.world(), s(n)).map(|ballot| ballot.wins);
     assert_eq!(
         (1..=5).map(wins).collect::<Vec<_>>(),
         [Err("S1 is down".to_string()), Ok(true), Ok(false), Ok(false), Ok(true)]
     );
-    let why = ballot(run.world(), s(3)).unwrap().why_not().unwrap().to_string();
+    let why = forecast_election(run.world(), s(3)).unwrap().why_not().unwrap().to_string();
     assert!(
         why.starts_with("only S3 and S4 would vote for it. S2 would refuse because the candidate's "),
         "{why}"
@@ -503,7 +503,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
         settle(&mut run);
         deliver(&mut run, 2, 1);
         let gave_up = |event: &&std::sync::Arc<Event>| {
-            event.server == Some(s(1)) && matches!(event.what, What::Delivered { .. })
+            event.server == Some(s(1)) && matches!(event.what, EventKind::Delivered { .. })
         };
         let event = run.events().iter().find(gave_up).expect("it arrives");
         let sentence = said(&run, event);

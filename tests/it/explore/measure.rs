@@ -1,22 +1,22 @@
 //! Experiments against published figures, a formula, and replays of their own trials.
 
 use wavetank::explore::measure::{
-    Distribution, Experiment, MeasuredClaim, Metric, Plot, PlotPoint, Results, Statistic, TRIAL_EVENTS_MAX,
-    TrialRun, preset_names,
+    CumulativePlot, Experiment, ExperimentResults, MeasuredClaim, PlotPoint, RankStatistic, TRIAL_EVENTS_MAX,
+    TrialDistribution, TrialMetric, TrialRun, preset_names,
 };
-use wavetank::raft::{Body, RoleName};
-use wavetank::sim::{Action, Content, Event, Outcome, What};
+use wavetank::raft::{MessageBody, RoleName};
+use wavetank::sim::{Action, Event, EventKind, PacketContent, RequestOutcome};
 use wavetank::timeline::{Recording, Run};
 
 fn parse(words: &str) -> Experiment {
     Experiment::parse(&words.replace(' ', "\n")).unwrap_or_else(|why| panic!("{words}: {why}"))
 }
 
-fn measure(words: &str) -> Results {
-    Results::new(parse(words)).complete(1, |_| true)
+fn measure(words: &str) -> ExperimentResults {
+    ExperimentResults::new(parse(words)).complete(1, |_| true)
 }
 
-fn distributions(words: &str) -> Vec<Distribution> {
+fn distributions(words: &str) -> Vec<TrialDistribution> {
     measure(words).curves().iter().map(|curve| curve.distribution()).collect()
 }
 
@@ -32,8 +32,8 @@ fn the_wan_means_are_within_a_tenth_of_the_dissertations() {
 fn figure_16_shows_what_randomness_buys() {
     assert_eq!(distributions("figure-16 election=150 trials=100")[0].unfinished(), 100, "none within 10 s");
     let [narrow, wide] = &distributions("figure-16 vary=election=150-155,150-200")[..] else { panic!() };
-    assert!(narrow.unfinished() == 0 && narrow.value(Statistic::Median) < Some(500_000));
-    assert!(wide.value(Statistic::Worst).unwrap() < narrow.value(Statistic::Worst).unwrap() / 3);
+    assert!(narrow.unfinished() == 0 && narrow.value(RankStatistic::Median) < Some(500_000));
+    assert!(wide.value(RankStatistic::Worst).unwrap() < narrow.value(RankStatistic::Worst).unwrap() / 3);
 }
 
 #[test]
@@ -68,35 +68,36 @@ fn replay(trial: &TrialRun) -> (Vec<Event>, Run) {
 }
 
 /// A trial's value, read from its events without the code that measured it.
-fn read_value(metric: Metric, trial: &TrialRun) -> u64 {
+fn read_value(metric: TrialMetric, trial: &TrialRun) -> u64 {
     let (events, run) = replay(trial);
     let first = &events[trial.from as usize];
     let mut answers = events.iter().filter_map(|event| event.finished.as_ref());
     match metric {
-        Metric::Failover => {
-            let is_crash = matches!(first.what, What::Acted { action: Action::Crash { .. }, .. });
+        TrialMetric::Failover => {
+            let is_crash = matches!(first.what, EventKind::Acted { action: Action::Crash { .. }, .. });
             assert!(is_crash || trial.from == 0);
             let leader = &run.world().leader().unwrap().node;
             let hears = |event: &&Event| {
-                let What::Delivered { content: Content::Raft(message), .. } = &event.what else {
+                let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else {
                     return false;
                 };
-                message.term == leader.term() && matches!(message.body, Body::AppendEntries { .. })
+                message.term == leader.term() && matches!(message.body, MessageBody::AppendEntries { .. })
             };
             let others =
-                run.world().servers().iter().filter(|it| it.up && it.brief().role != RoleName::Leader);
+                run.world().servers().iter().filter(|it| it.up && it.summary().role != RoleName::Leader);
             let heard = others.map(|it| events.iter().filter(hears).find(|e| e.server == Some(it.node.id())));
             heard.map(|event| event.unwrap().at_us).max().unwrap() - if is_crash { first.at_us } else { 0 }
         }
-        Metric::Commit => {
-            assert!(matches!(first.what, What::Acted { action: Action::Submit { .. }, .. }));
+        TrialMetric::Commit => {
+            assert!(matches!(first.what, EventKind::Acted { action: Action::Submit { .. }, .. }));
             answers.next().unwrap().returned_us - first.at_us
         }
         _ => {
-            let due =
-                events.iter().filter(|it| matches!(it.what, What::Ticked { .. }) && it.at_us <= 6_000_000);
+            let due = events
+                .iter()
+                .filter(|it| matches!(it.what, EventKind::Ticked { .. }) && it.at_us <= 6_000_000);
             let punctual = answers.filter(|it| {
-                matches!(it.outcome, Outcome::Done(_))
+                matches!(it.outcome, RequestOutcome::Done(_))
                     && it.called_us <= 6_000_000
                     && it.returned_us - it.called_us < 500_000
             });
@@ -115,7 +116,7 @@ fn a_hundred_points_open_runs_with_exactly_their_values() {
         "availability duration=6000 every=2500 loss=3 vary=fault=crashLeader,partition,ring,pause trials=8",
     ] {
         let results = measure(words);
-        let plot = Plot::new(&results, 800.0, 400.0);
+        let plot = CumulativePlot::new(&results, 800.0, 400.0);
         for n in 0..20 {
             let point = plot.find_nearest(f64::from(n * 331 % 800), f64::from(n * 173 % 400)).unwrap();
             let plotted = plot.distributions()[point.curve].get(point.rank).unwrap();
@@ -184,7 +185,7 @@ fn the_clients_timeout_is_named_once_if_a_write_can_get_lost() {
         ("commit", &[]),
         ("failover loss=5", &[]),
     ] {
-        let conditions = Results::new(parse(words)).conditions();
+        let conditions = ExperimentResults::new(parse(words)).conditions();
         let named: Vec<&str> =
             conditions.split(" · ").filter_map(|it| it.strip_prefix("client timeout ")).collect();
         assert_eq!(named, expected, "{words}");
@@ -196,7 +197,7 @@ fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
     let results = measure("commit loss=30 limit=300 trials=100");
     let distribution = results.curves()[0].distribution();
     assert!((51..100).contains(&distribution.unfinished()), "{}", distribution.unfinished());
-    assert_eq!([distribution.value(Statistic::Median), distribution.mean()], [None; 2]);
+    assert_eq!([distribution.value(RankStatistic::Median), distribution.mean()], [None; 2]);
     let holds = |text| MeasuredClaim::parse(text, results.experiment()).unwrap().holds(&results);
     assert_eq!(["median(1) > 1", "median(1) < 1000", "unfinished(1) > 50"].map(holds), [false, false, true]);
     assert!(results.finding().unwrap().to_string().ends_with("of 100 runs do not finish."));
@@ -205,7 +206,7 @@ fn unfinished_trials_count_in_percentiles_and_prove_nothing() {
 #[test]
 fn the_values_do_not_depend_on_threads_or_on_what_was_known() {
     let all = measure("failover vary=timeout=50,150 trials=100");
-    assert_eq!(Results::new(all.experiment().clone()).complete(5, |_| true), all);
+    assert_eq!(ExperimentResults::new(all.experiment().clone()).complete(5, |_| true), all);
     for earlier in ["failover timeout=150 trials=37", "failover timeout=150 trials=37 seed=2"] {
         assert_eq!(measure(earlier).reused_for(all.experiment().clone()).complete(2, |_| true), all);
     }
@@ -267,7 +268,7 @@ fn every_point_of_every_preset_lies_within_the_plot_and_every_curve_has_a_label(
     for words in preset_names().chain(extremes) {
         let results = measure(&format!("{words} trials=4"));
         for (width, height) in [(300.0, 150.0), (1000.0, 480.0)] {
-            let plot = Plot::new(&results, width, height);
+            let plot = CumulativePlot::new(&results, width, height);
             let svg = plot.to_svg();
             for (index, curve) in results.curves().iter().enumerate() {
                 assert!(

@@ -1,38 +1,38 @@
 //! Tests of the export formats. Each is parsed by an independent reader that follows only `docs/formats.md`.
 
 // These tests use only part of the helpers for fault runs.
-use crate::common::digests as storms;
+use crate::common::seeded_fault_runs as storms;
 #[allow(dead_code)]
 use crate::common::{least, seeds};
 
+mod external_tools;
+mod figure2_only;
 mod golden;
 mod history;
-mod paper;
+mod message_causes;
 mod replayer;
 mod shiviz;
-mod tools;
-mod written;
 
 use serde_json::Value;
 use std::io::{self, Write};
 use std::sync::LazyLock;
-use wavetank::export::trace::Trace;
-use wavetank::export::{Listener, Moment, TellError, Told, tell};
+use wavetank::export::trace::TraceExporter;
+use wavetank::export::{EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into};
 use wavetank::kv::Op;
 use wavetank::raft::{Backtracking, ServerId};
-use wavetank::sim::{Action, Options, Setup, World};
-use wavetank::timeline::{Recording, Run, Start};
+use wavetank::sim::{Action, Setup, SimOptions, World};
+use wavetank::timeline::{Recording, Run, StartState};
 
 /// Returns the recordings to export: runs with random faults, for Figure 2 alone and for all of Raft.
 fn recordings() -> &'static [Recording] {
-    static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| record_storms(seeds));
+    static RECORDINGS: LazyLock<Vec<Recording>> = LazyLock::new(|| record_fault_runs(seeds));
     &RECORDINGS
 }
 
 /// Records runs with random faults. `share` maps the full number of seeds to the number to use.
-fn record_storms(share: fn(u64) -> u64) -> Vec<Recording> {
-    let plain = (0..share(6)).map(|seed| storms::storm(seed).recording());
-    let whole = plain.chain((0..share(28)).map(|seed| storms::storm_of_all(seed).recording()));
+fn record_fault_runs(share: fn(u64) -> u64) -> Vec<Recording> {
+    let plain = (0..share(6)).map(|seed| storms::fault_run(seed).recording());
+    let whole = plain.chain((0..share(28)).map(|seed| storms::extended_fault_run(seed).recording()));
     let storms = whole.map(|recording| cut(recording, 6_000_000));
     storms.chain([figure_7(Backtracking::StepByOne), figure_7(Backtracking::ConflictHints)]).collect()
 }
@@ -41,8 +41,8 @@ fn record_storms(share: fn(u64) -> u64) -> Vec<Recording> {
 fn figure_7(backtracking: Backtracking) -> Recording {
     let state = "S1:L8 1114455666 c3 / S2 111445566 / S3 1114 / S4 11144556666 / S5 111445566677 \
                  / S6 1114444 / S7 11122233333";
-    let setup = Setup { options: Options { backtracking, ..Options::default() }, ..Setup::new(7, 1) };
-    let mut run = Run::from_start(&setup, Start::State(state.into())).unwrap();
+    let setup = Setup { options: SimOptions { backtracking, ..SimOptions::default() }, ..Setup::new(7, 1) };
+    let mut run = Run::from_start(&setup, StartState::State(state.into())).unwrap();
     let op = Op::Put { key: "x".into(), value: "1".into() };
     let leader = ServerId::first(1).next().unwrap();
     run.act(Action::Propose { server: leader, op }).unwrap();
@@ -60,10 +60,10 @@ fn cut(mut recording: Recording, end_us: u64) -> Recording {
 
 /// Exports a trace while `beside` listens too. Returns the parsed lines, that listener and the replay's
 /// summary.
-fn trace_of<L: Listener>(recording: &Recording, beside: L) -> (Vec<Value>, L, Told) {
+fn trace_of<L: ReplayListener>(recording: &Recording, beside: L) -> (Vec<Value>, L, ReplaySummary) {
     let mut text = Vec::new();
-    let mut listeners = (Trace::new(&mut text), beside);
-    let told = tell(recording, &mut listeners).expect("the recording makes a run");
+    let mut listeners = (TraceExporter::new(&mut text), beside);
+    let told = replay_into(recording, &mut listeners).expect("the recording makes a run");
     let beside = listeners.1;
     let text = String::from_utf8(text).expect("a trace is text");
     assert!(text.ends_with('\n'));
@@ -72,7 +72,7 @@ fn trace_of<L: Listener>(recording: &Recording, beside: L) -> (Vec<Value>, L, To
 }
 
 /// Returns an absent second listener.
-fn nobody() -> Option<Trace<io::Sink>> {
+fn no_listener() -> Option<TraceExporter<io::Sink>> {
     None
 }
 
@@ -81,7 +81,7 @@ fn an_export_does_exactly_what_the_recording_says() {
     let mut events = 0;
     for recording in recordings() {
         let run = Run::replay(recording).unwrap();
-        let (lines, _, told) = trace_of(recording, nobody());
+        let (lines, _, told) = trace_of(recording, no_listener());
         assert_eq!(told.digest, run.digest());
         assert_eq!(told.checker.violations(), run.violations());
         assert_eq!(lines.len() as u64, 1 + run.world().events());
@@ -100,9 +100,9 @@ fn an_export_does_exactly_what_the_recording_says() {
 }
 
 /// A writer that fails like a closed pipe after this many bytes.
-struct Closing(usize);
+struct ClosingPipe(usize);
 
-impl Write for Closing {
+impl Write for ClosingPipe {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0 = self.0.checked_sub(bytes.len()).ok_or(io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
@@ -115,9 +115,9 @@ impl Write for Closing {
 
 /// A listener that counts events.
 #[derive(Default)]
-struct Count(u64);
+struct EventCounter(u64);
 
-impl Listener for Count {
+impl ReplayListener for EventCounter {
     fn remembers(&self) -> usize {
         0
     }
@@ -126,7 +126,7 @@ impl Listener for Count {
         Ok(())
     }
 
-    fn hear(&mut self, _: Moment) -> io::Result<()> {
+    fn hear(&mut self, _: ReplayedEvent) -> io::Result<()> {
         self.0 += 1;
         Ok(())
     }
@@ -134,11 +134,11 @@ impl Listener for Count {
 
 #[test]
 fn a_closed_pipe_ends_the_replay_at_once() {
-    let recording = storms::storm(3).recording();
-    let mut whole = Count::default();
-    tell(&recording, &mut whole).unwrap();
-    let mut listeners = (Count::default(), Trace::new(Closing(50_000)));
-    let Err(TellError::Listener(why)) = tell(&recording, &mut listeners) else {
+    let recording = storms::fault_run(3).recording();
+    let mut whole = EventCounter::default();
+    replay_into(&recording, &mut whole).unwrap();
+    let mut listeners = (EventCounter::default(), TraceExporter::new(ClosingPipe(50_000)));
+    let Err(EventReplayError::Listener(why)) = replay_into(&recording, &mut listeners) else {
         panic!("the pipe was closed")
     };
     assert_eq!(why.kind(), io::ErrorKind::BrokenPipe);

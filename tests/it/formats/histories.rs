@@ -3,18 +3,18 @@
 
 // These tests use only part of the helpers for fault runs.
 #[allow(dead_code)]
-use crate::common::digests as storms;
+use crate::common::seeded_fault_runs as storms;
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
-use wavetank::check::history::{Answer, History};
-use wavetank::check::linearizability::{Bounds, STEPS, Verdict, check, judge};
-use wavetank::export::Form;
-use wavetank::export::tell;
-use wavetank::import::history::{Account, read};
-use wavetank::kv::{Op, Output};
+use wavetank::check::history::{ClientHistory, OperationResult};
+use wavetank::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, STEPS, check, judge};
+use wavetank::export::ExportFormat;
+use wavetank::export::replay_into;
+use wavetank::import::history::{ImportedHistory, read};
+use wavetank::kv::{KvOutput, Op};
 use wavetank::layout::history::{picture, svg};
-use wavetank::timeline::{Document, Recording};
+use wavetank::timeline::{Recording, RunDocument};
 
 /// A compare-and-set register under a partition, as `history.edn` has it.
 const EDN: &str = r#"{:index 0, :time 1000000, :type :invoke, :process 0, :f :write, :value 3}
@@ -67,11 +67,11 @@ const ALL: [&str; 6] =
     [EDN, LOG, PAGE, OPERATIONS, LINES, r#"[{"process":0,"type":"invoke","f":"write","value":1,"time":5}]"#];
 
 /// Formats each operation of a history as a line.
-fn lines(account: &Account) -> Vec<String> {
-    account.history.0.iter().map(|operation| account.told(operation)).collect()
+fn lines(account: &ImportedHistory) -> Vec<String> {
+    account.history.0.iter().map(|operation| account.describe(operation)).collect()
 }
 
-fn verdict(text: &str) -> Verdict {
+fn verdict(text: &str) -> LinearizabilityVerdict {
     check(&read(text).unwrap().history, STEPS)
 }
 
@@ -84,7 +84,7 @@ fn jepsens_history_is_read_with_its_faults_and_without_what_failed() {
     assert_eq!((write.call_us, write.done.as_ref().unwrap().at_us), (0, 2000), "times begin with the test");
     assert_eq!(cas.op, Op::Cas { key: "x".into(), expect: Some("3".into()), value: "4".into() });
     assert_eq!(cas.done, None, "nobody knows what became of it");
-    assert_eq!(get.done.as_ref().unwrap().answer, Answer::Output(Output::Value(Some("4".into()))));
+    assert_eq!(get.done.as_ref().unwrap().answer, OperationResult::Output(KvOutput::Value(Some("4".into()))));
     let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
     assert_eq!(
         (partition.from_us, partition.to_us, partition.text.as_str()),
@@ -94,8 +94,11 @@ fn jepsens_history_is_read_with_its_faults_and_without_what_failed() {
         account.remarks[0].to_string(),
         "One operation failed and was left out, since it never took effect."
     );
-    assert_eq!(check(&account.history, STEPS), Verdict::Yes);
-    assert!(matches!(verdict(&EDN.replace(":read, :value 4", ":read, :value 5")), Verdict::No(_)));
+    assert_eq!(check(&account.history, STEPS), LinearizabilityVerdict::Yes);
+    assert!(matches!(
+        verdict(&EDN.replace(":read, :value 4", ":read, :value 5")),
+        LinearizabilityVerdict::No(_)
+    ));
 }
 
 #[test]
@@ -104,7 +107,7 @@ fn a_log_of_jepsens_holds_the_same_history() {
     assert_eq!(lines(&log).len(), 3);
     assert_eq!(read(&LOG.replace(":ok", "\x1b[32m:ok\x1b[0m")).unwrap(), log);
     let operations =
-        |account: &Account| -> Vec<Op> { account.history.0.iter().map(|it| it.op.clone()).collect() };
+        |account: &ImportedHistory| -> Vec<Op> { account.history.0.iter().map(|it| it.op.clone()).collect() };
     assert_eq!(operations(&log), operations(&edn));
     let times: Vec<u64> = log.history.0.iter().map(|operation| operation.call_us).collect();
     assert_eq!(times, [0, 3000, 8000]);
@@ -121,20 +124,23 @@ fn porcupines_page_is_read_with_the_testers_notes() {
     let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
     assert_eq!(partition.text, "partition = [[0 1] [2]]");
     assert!(partition.from_us < 4 && partition.to_us > 9, "{partition:?}");
-    assert_eq!(check(&account.history, STEPS), Verdict::Yes);
+    assert_eq!(check(&account.history, STEPS), LinearizabilityVerdict::Yes);
     // Reading a value with the wrong version is not linearizable.
-    assert!(matches!(verdict(&PAGE.replace("('a', '1', 'OK')", "('a', '2', 'OK')")), Verdict::No(_)));
+    assert!(matches!(
+        verdict(&PAGE.replace("('a', '1', 'OK')", "('a', '2', 'OK')")),
+        LinearizabilityVerdict::No(_)
+    ));
 }
 
 #[test]
 fn operations_for_porcupine_and_lines_of_ones_own_are_read() {
-    assert_eq!(verdict(OPERATIONS), Verdict::Yes);
-    assert!(matches!(verdict(&OPERATIONS.replace("\"ab\"", "\"b\"")), Verdict::No(_)));
+    assert_eq!(verdict(OPERATIONS), LinearizabilityVerdict::Yes);
+    assert!(matches!(verdict(&OPERATIONS.replace("\"ab\"", "\"b\"")), LinearizabilityVerdict::No(_)));
     let account = read(LINES).unwrap();
     assert_eq!(account.clients, ["alice", "bob"]);
     assert_eq!(lines(&account)[1], "bob's ‘get 7’ (called at 6 µs, returned ‘1’ at 9 µs)");
     assert_eq!((account.history.0.len(), account.remarks.len()), (2, 1));
-    assert_eq!(verdict(LINES), Verdict::Yes);
+    assert_eq!(verdict(LINES), LinearizabilityVerdict::Yes);
 }
 
 #[test]
@@ -186,14 +192,14 @@ fn recordings() -> Vec<Recording> {
     let broken = broken.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
     // One of the files lists the others.
     let broken =
-        broken.filter_map(|text| Document::from_text(&text).ok()).flat_map(|document| document.branches);
-    let storms = (0..8).map(|seed| storms::storm_of_all(seed).recording());
+        broken.filter_map(|text| RunDocument::from_text(&text).ok()).flat_map(|document| document.branches);
+    let storms = (0..8).map(|seed| storms::extended_fault_run(seed).recording());
     storms.chain(broken.map(|branch| branch.recording)).collect()
 }
 
-fn written(recording: &Recording, form: Form) -> String {
+fn written(recording: &Recording, form: ExportFormat) -> String {
     let mut text = Vec::new();
-    tell(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
+    replay_into(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
     String::from_utf8(text).expect("it is text")
 }
 
@@ -201,8 +207,8 @@ fn written(recording: &Recording, form: Form) -> String {
 fn our_own_runs_are_judged_alike_in_every_format() {
     let (mut operations, mut wrong) = (0, 0);
     for recording in recordings() {
-        let ours = History::parse(&written(&recording, Form::History)).unwrap();
-        for form in [Form::Jepsen, Form::Porcupine] {
+        let ours = ClientHistory::parse(&written(&recording, ExportFormat::History)).unwrap();
+        for form in [ExportFormat::Jepsen, ExportFormat::Porcupine] {
             let text = written(&recording, form);
             if !text.contains(['"', ':']) || text.lines().all(|line| line.starts_with(';')) {
                 // An export without operations has no recognisable format.
@@ -212,11 +218,15 @@ fn our_own_runs_are_judged_alike_in_every_format() {
             // Compare only the keys whose operations the format supports.
             let keys: Vec<&str> = account.history.0.iter().filter_map(|it| it.op.key()).collect();
             let same = ours.0.iter().filter(|it| it.op.key().is_some_and(|key| keys.contains(&key)));
-            let same = History(same.cloned().collect());
+            let same = ClientHistory(same.cloned().collect());
             let (theirs, ours) = (check(&account.history, STEPS), check(&same, STEPS));
-            assert_eq!(matches!(theirs, Verdict::No(_)), matches!(ours, Verdict::No(_)), "{form:?}\n{text}");
+            assert_eq!(
+                matches!(theirs, LinearizabilityVerdict::No(_)),
+                matches!(ours, LinearizabilityVerdict::No(_)),
+                "{form:?}\n{text}"
+            );
             operations += account.history.0.len();
-            wrong += usize::from(matches!(ours, Verdict::No(_)));
+            wrong += usize::from(matches!(ours, LinearizabilityVerdict::No(_)));
         }
     }
     assert!(wrong > 1 && operations > 200, "{operations} operations, {wrong} histories are wrong");
@@ -252,8 +262,11 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
                     refused += 1;
                 }
                 Ok(account) => {
-                    let judgement =
-                        judge(&account.history, Bounds { steps: 2000, ..Bounds::default() }, |_| true);
+                    let judgement = judge(
+                        &account.history,
+                        LinearizabilityLimits { steps: 2000, ..LinearizabilityLimits::default() },
+                        |_| true,
+                    );
                     let drawn = svg(&picture(&account, &judgement));
                     assert!(!drawn.contains("NaN") && !drawn.contains("inf"), "{text}");
                     histories += 1;
@@ -267,7 +280,7 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
 #[test]
 fn a_page_that_mits_tester_wrote_gets_the_testers_verdict() {
     let page = include_str!("../../foreign/mit-6.5840/stale-read.html");
-    assert!(matches!(verdict(page), Verdict::No(_)));
+    assert!(matches!(verdict(page), LinearizabilityVerdict::No(_)));
     let notes = read(page).unwrap().annotations;
     assert!(notes.iter().any(|note| note.text == "partition = [1 3] [0 2 4]" && note.from_us < note.to_us));
 }

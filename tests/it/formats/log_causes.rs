@@ -1,11 +1,11 @@
 //! Tests the import of pasted server logs: attributing lines, unknown prefixes, the reasons for elections,
 //! and limits.
 
-use super::foreign::{account, files, opened, violated};
-use wavetank::import::account::Account;
-use wavetank::import::{Verdict, history, judge, nothing_read, story};
+use super::real_systems::{account, files, opened, violated};
+use wavetank::import::cluster_log::ClusterLog;
+use wavetank::import::{LogVerdict, history, judge, key_events, nothing_read};
 
-fn made(name: &str, end: &str) -> Account {
+fn made(name: &str, end: &str) -> ClusterLog {
     account(&files(&format!("made/{name}"), &[end]))
 }
 
@@ -14,13 +14,13 @@ fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 /// Formats each key event after its line number and its time in seconds.
-fn told(account: &Account) -> Vec<String> {
+fn told(account: &ClusterLog) -> Vec<String> {
     let start = account.facts[0].at_us.unwrap_or(0);
-    let line = |line: wavetank::import::Line| {
+    let line = |line: wavetank::import::ImportedKeyEvent| {
         let fact = &account.facts[line.fact];
         format!("{} {}s {}", fact.at, (fact.at_us.unwrap_or(0) - start) / 1_000_000, line.sentence)
     };
-    story(account).into_iter().map(line).collect()
+    key_events(account).into_iter().map(line).collect()
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn rafts_sentences_are_recognised_after_anything() {
         );
     }
     // Leaders of two Raft groups in one database must not count as two leaders of one cluster.
-    assert!(!wavetank::import::is_read(
+    assert!(!wavetank::import::is_supported(
         b"[n1,r7/1] 1 became leader at term 6\n[n2,r8/2] 2 became leader at term 6\n"
     ));
 }
@@ -151,7 +151,7 @@ fn past_a_limit_nothing_has_held_in_any_cluster() {
     let accounts = opened(&files("made/past-the-limit", &[".log", ".gz"]), 4096).unwrap();
     assert_eq!(accounts.len(), 257);
     for judgement in accounts.iter().flat_map(judge) {
-        assert_eq!(judgement.verdict, Verdict::Unknown);
+        assert_eq!(judgement.verdict, LogVerdict::Unknown);
         assert!(
             judgement.sentence.to_string().contains("beyond the limit of 256 Raft groups"),
             "{judgement:?}"

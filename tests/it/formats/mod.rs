@@ -1,11 +1,11 @@
 //! Files of other programs, imported and exported.
 
 mod export;
-mod foreign;
-mod foreign_goals;
-mod foreign_view;
 mod histories;
+mod import_goals;
+mod import_view;
 mod log_causes;
-mod log_findings;
-mod log_forms;
+mod log_regressions;
+mod log_transformations;
+mod real_systems;
 mod round_trip;

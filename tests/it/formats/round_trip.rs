@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use wavetank::export::Form;
-use wavetank::export::{Listener, Moment, tell};
-use wavetank::import::account::{Account, Fact, Role, What};
-use wavetank::import::{Intake, Verdict, judge, standings, together};
+use wavetank::export::ExportFormat;
+use wavetank::export::{ReplayListener, ReplayedEvent, replay_into};
+use wavetank::import::cluster_log::{ClusterLog, ImportedRole, LogFact, LogFactKind};
+use wavetank::import::{LogVerdict, StreamReader, final_states, judge, merge_files};
 use wavetank::raft::RoleName;
 use wavetank::sim::{Seed, World, chaos};
 use wavetank::timeline::{Recording, Run};
@@ -16,7 +16,7 @@ const LENGTH_US: u64 = 1_500_000;
 
 /// Who led and who voted in which term, by the numbers of servers.
 #[derive(Debug, Default)]
-struct Seen {
+struct ObservedElections {
     /// Term and leader.
     leaders: BTreeSet<(u64, String)>,
     /// The leaders that had all writes on disk at some moment. Only those must appear in etcd's trace.
@@ -25,7 +25,7 @@ struct Seen {
     votes: BTreeSet<(u64, String, String)>,
 }
 
-impl Listener for Seen {
+impl ReplayListener for ObservedElections {
     fn remembers(&self) -> usize {
         0
     }
@@ -34,9 +34,9 @@ impl Listener for Seen {
         Ok(())
     }
 
-    fn hear(&mut self, Moment { world, .. }: Moment) -> io::Result<()> {
+    fn hear(&mut self, ReplayedEvent { world, .. }: ReplayedEvent) -> io::Result<()> {
         for server in world.servers() {
-            let (brief, id) = (server.brief(), server.node.id().number().to_string());
+            let (brief, id) = (server.summary(), server.node.id().number().to_string());
             if brief.up && brief.role == RoleName::Leader {
                 self.leaders.insert((brief.term.0, id.clone()));
                 if server.disk.queue.is_empty() {
@@ -54,15 +54,15 @@ impl Listener for Seen {
 }
 
 /// Compares an imported log with the leaders and votes of the original run.
-fn compare(account: &Account, was: &Seen, seed: u64) {
+fn compare(account: &ClusterLog, was: &ObservedElections, seed: u64) {
     let id = |server: u32| account.servers[server as usize].id.clone();
     let leaders = account.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
     assert!(
         was.settled.is_subset(&leaders) && leaders.is_subset(&was.leaders),
         "seed {seed}: {leaders:?}, {was:?}"
     );
-    let vote = |fact: &Fact| match fact.what {
-        What::Vote { term, candidate, .. } => Some((term, id(fact.server), id(candidate))),
+    let vote = |fact: &LogFact| match fact.what {
+        LogFactKind::Vote { term, candidate, .. } => Some((term, id(fact.server), id(candidate))),
         _ => None,
     };
     assert_eq!(account.facts.iter().filter_map(vote).collect::<BTreeSet<_>>(), was.votes, "seed {seed}");
@@ -83,29 +83,30 @@ fn a_run_that_is_read_again_is_the_same() {
         }
         let mut text = Vec::new();
         let was = {
-            let mut listeners = (Seen::default(), Form::Etcd.writer(&mut text, &|_| ()));
-            tell(&run.recording(), &mut listeners).unwrap();
+            let mut listeners = (ObservedElections::default(), ExportFormat::Etcd.writer(&mut text, &|_| ()));
+            replay_into(&run.recording(), &mut listeners).unwrap();
             listeners.0
         };
-        let mut intake = Intake::new("run.ndjson");
+        let mut intake = StreamReader::new("run.ndjson");
         intake.take(&text).unwrap();
-        let account = together(vec![intake.finish().unwrap()]).remove(0);
-        let violated = judge(&account).into_iter().find(|judgement| judgement.verdict == Verdict::Violated);
+        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
+        let violated =
+            judge(&account).into_iter().find(|judgement| judgement.verdict == LogVerdict::Violated);
         assert!(violated.is_none(), "seed {seed}: {violated:?}");
         compare(&account, &was, seed);
-        for standing in standings(&account) {
+        for standing in final_states(&account) {
             let named = &account.servers[standing.server as usize];
             let Some(server) =
                 run.world().servers().iter().find(|it| it.node.id().number().to_string() == named.id)
             else {
                 panic!("seed {seed}: who is {named:?}?")
             };
-            let brief = server.brief();
+            let brief = server.summary();
             // A server that is down or has pending writes has a final state that was not exported.
             if !brief.up || !server.disk.queue.is_empty() {
                 continue;
             }
-            let leads = standing.role == Some(Role::Leader);
+            let leads = standing.role == Some(ImportedRole::Leader);
             assert_eq!(
                 (standing.term, standing.last.unwrap_or(0), leads),
                 (brief.term.0, brief.last_index.0, brief.role == RoleName::Leader),
@@ -136,10 +137,10 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
             let _ = run.act(action);
         }
         let mut text = Vec::new();
-        tell(&run.recording(), &mut Form::Shiviz.writer(&mut text, &|_| ())).unwrap();
-        let mut intake = Intake::new("run.log");
+        replay_into(&run.recording(), &mut ExportFormat::Shiviz.writer(&mut text, &|_| ())).unwrap();
+        let mut intake = StreamReader::new("run.log");
         intake.take(&text).unwrap();
-        let account = together(vec![intake.finish().unwrap()]).remove(0);
+        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
         // The log has two header lines, then two lines for each event.
         assert_eq!(
             account.facts.len(),
@@ -148,7 +149,7 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
         );
         let mut seen = BTreeMap::new();
         for fact in &account.facts {
-            let What::Event { clock, .. } = &fact.what else { panic!("seed {seed}: {fact:?}") };
+            let LogFactKind::Event { clock, .. } = &fact.what else { panic!("seed {seed}: {fact:?}") };
             *seen.entry(fact.server).or_insert(0) += 1;
             for (server, events) in clock {
                 let known = seen.get(server).copied().unwrap_or(0);
@@ -164,11 +165,13 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
 #[test]
 fn events_for_shiviz_are_read_before_after_and_beside_their_clocks() {
     let told = |text: &str| {
-        let mut intake = Intake::new("any.log");
+        let mut intake = StreamReader::new("any.log");
         intake.take(text.as_bytes()).unwrap();
-        let account = together(vec![intake.finish().unwrap()]).remove(0);
-        let event = |fact: &Fact| match &fact.what {
-            What::Event { text, .. } => (account.servers[fact.server as usize].id.clone(), text.to_string()),
+        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
+        let event = |fact: &LogFact| match &fact.what {
+            LogFactKind::Event { text, .. } => {
+                (account.servers[fact.server as usize].id.clone(), text.to_string())
+            }
             other => panic!("{other:?}"),
         };
         account.facts.iter().map(event).collect::<Vec<_>>()

@@ -1,8 +1,8 @@
 //! Questions as exams put them, and the students' copy of a lesson.
 
-use wavetank::learn::grade::Assignment;
+use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{HIDDEN, judge_presented, parse_presented, without_solutions};
-use wavetank::learn::record::{Answer, Progress};
+use wavetank::learn::progress::{LessonProgress, RecordedAnswer};
 
 const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
 const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
@@ -13,9 +13,9 @@ fn flaws(text: &str) -> String {
     flaws.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
-fn assignment(text: &str) -> Assignment {
+fn assignment(text: &str) -> AssignmentGrader {
     let (lesson, presentation) = parse_presented(text).unwrap();
-    Assignment::presented(lesson, presentation).unwrap()
+    AssignmentGrader::presented(lesson, presentation).unwrap()
 }
 
 #[test]
@@ -23,8 +23,9 @@ fn the_simulator_decides_several_answers_a_number_and_whether_a_state_can_occur(
     assert_eq!(flaws(EXAM), "");
     let exam = assignment(EXAM);
     assert_eq!(exam.questions, [(0, 0b101), (1, 2), (2, 0)]);
-    let answers = [(0, 0b001), (1, 2), (2, 0)].map(|(step, chosen)| (step, Answer { chosen, right: 0 }));
-    let grade = exam.grade(&Progress { answers: answers.into(), ..Progress::default() });
+    let answers =
+        [(0, 0b001), (1, 2), (2, 0)].map(|(step, chosen)| (step, RecordedAnswer { chosen, right: 0 }));
+    let grade = exam.grade(&LessonProgress { answers: answers.into(), ..LessonProgress::default() });
     assert_eq!(exam.points(&grade), [(3, false), (2, true), (1, true), (4, false)]);
     let impossible = EXAM.replace("S1 3 / S2 334 / S3 335", "S1:L3 3 / S2:L3 3 / S3:F3");
     assert_eq!(assignment(&impossible).questions[2], (2, 1));

@@ -2,14 +2,16 @@
 //! goals, and a blocked or long attempt must be reported as stuck.
 
 use super::lessons::{names, text};
-use wavetank::check::goal::Lookout;
-use wavetank::learn::lesson::{Attempt, Step, StepPresentation, Stuck, Task, parse_presented};
+use wavetank::check::goal::GoalMonitor;
+use wavetank::learn::lesson::{
+    LessonStep, LessonTask, StepPresentation, StuckReason, TaskAttempt, parse_presented,
+};
 use wavetank::raft::Timer;
 use wavetank::sim::Action;
-use wavetank::timeline::{Run, Script};
+use wavetank::timeline::{ReplayCursor, Run};
 
 /// Returns the moves that a step offers now, each as a list of actions. An empty list lets time pass.
-fn moves(run: &Run, shown: &StepPresentation, task: &Task) -> Vec<Vec<Action>> {
+fn moves(run: &Run, shown: &StepPresentation, task: &LessonTask) -> Vec<Vec<Action>> {
     let world = run.world();
     let mut singles = vec![("heal", Action::Heal), ("manual", Action::Manual { on: !world.is_manual() })];
     for server in world.ids() {
@@ -37,19 +39,20 @@ fn moves(run: &Run, shown: &StepPresentation, task: &Task) -> Vec<Vec<Action>> {
     singles.retain(|(tool, action)| {
         is_offered(tool) && task.forbids(action).is_none() && world.check(action).is_ok()
     });
-    let value =
-        |control: &wavetank::learn::lesson::Control| control.range.as_ref().map_or(0, |range| *range.end());
+    let value = |control: &wavetank::learn::lesson::LessonControl| {
+        control.range.as_ref().map_or(0, |range| *range.end())
+    };
     let buttons = shown.controls.iter().filter_map(|control| control.actions(run, value(control)).ok());
     let waiting = (!world.is_manual()).then(Vec::new);
     singles.into_iter().map(|(_, action)| vec![action]).chain(buttons).chain(waiting).collect()
 }
 
 /// Returns which goals hold at the end of a run, from an independent replay.
-fn truth(run: &Run, step: &Step) -> Vec<bool> {
-    let (mut replay, mut script) = Script::begin(&run.recording()).unwrap();
-    let mut lookouts: Vec<_> = step.goals.iter().map(|part| Lookout::new(part.goal.clone())).collect();
+fn truth(run: &Run, step: &LessonStep) -> Vec<bool> {
+    let (mut replay, mut script) = ReplayCursor::begin(&run.recording()).unwrap();
+    let mut lookouts: Vec<_> = step.goals.iter().map(|part| GoalMonitor::new(part.goal.clone())).collect();
     loop {
-        let holds = lookouts.iter_mut().map(|it| it.look(&(replay.world(), replay.checker()))).collect();
+        let holds = lookouts.iter_mut().map(|it| it.observe(&(replay.world(), replay.checker()))).collect();
         if !script.step(&mut replay, &mut |_, _| {}) {
             return holds;
         }
@@ -75,7 +78,7 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
             let (shown, task, mut first) =
                 (&presentation.steps[at], lesson.task(at).unwrap(), lesson.opening(at).unwrap());
-            step.happen(&mut first).unwrap();
+            step.play_predicted_event(&mut first).unwrap();
             for seed in 0..seeds {
                 let mut state: u64 = seed * 1000 + at as u64;
                 let mut random = |count: usize| {
@@ -83,7 +86,7 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                         state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
                     (state >> 33) as usize % count
                 };
-                let (mut runs, mut attempt) = (vec![first.clone()], Attempt::new(&first, step, shown));
+                let (mut runs, mut attempt) = (vec![first.clone()], TaskAttempt::new(&first, step, shown));
                 for turn in 0..16 {
                     let mut run = runs[runs.len() - 1].clone();
                     let offered = moves(&run, shown, &task);
@@ -107,7 +110,7 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                     let has_move = !moves(run, shown, &task).is_empty();
                     assert!(is_solved || has_move || why.is_some(), "{place}: a silent dead end");
                     solved += usize::from(is_solved);
-                    stuck += usize::from(matches!(why, Some(Stuck::Wrong(_))));
+                    stuck += usize::from(matches!(why, Some(StuckReason::Wrong(_))));
                 }
             }
         }
@@ -121,19 +124,19 @@ fn an_attempt_without_a_move_left_is_told_so() {
                 goal: S1 leads :: leaders = 1\n```solution\nexchange S1 S2\n```\n```wrong\ndrop S1 S2\n```\n";
     let (lesson, presentation) = parse_presented(text).unwrap();
     let (mut run, step, shown) = (lesson.opening(0).unwrap(), &lesson.steps[0], &presentation.steps[0]);
-    let mut attempt = Attempt::new(&run, step, shown);
+    let mut attempt = TaskAttempt::new(&run, step, shown);
     assert_eq!(attempt.stuck(&run, shown), None);
     step.wrong_ways[0].perform(&mut run).unwrap();
     attempt.follow(&run, u64::MAX);
-    assert_eq!(attempt.stuck(&run, shown), Some(Stuck::NoMove));
+    assert_eq!(attempt.stuck(&run, shown), Some(StuckReason::NoMove));
 }
 
 #[test]
 fn an_attempt_that_waits_in_vain_is_told_so() {
     let (lesson, presentation) = parse_presented(&text("en", "twice")).unwrap();
     let (mut run, shown) = (lesson.opening(0).unwrap(), &presentation.steps[0]);
-    let mut attempt = Attempt::new(&run, &lesson.steps[0], shown);
+    let mut attempt = TaskAttempt::new(&run, &lesson.steps[0], shown);
     run.run_until(run.world().now_us() + 3_000_000);
     attempt.follow(&run, u64::MAX);
-    assert_eq!(attempt.stuck(&run, shown), Some(Stuck::TooLong));
+    assert_eq!(attempt.stuck(&run, shown), Some(StuckReason::TooLong));
 }

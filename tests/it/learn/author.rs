@@ -1,18 +1,20 @@
 //! Tests the recording of lessons: actions become commands, changes become proposed goals, and the file is a
 //! valid lesson.
 
-use wavetank::explore::Plan;
-use wavetank::learn::author::{Aim, Draft, Part, proposals};
-use wavetank::learn::lesson::{Script, commands, judge, opening, parse};
+use wavetank::explore::FaultPlan;
+use wavetank::learn::authoring::{AuthoringStep, DraftCondition, LessonDraft, proposals};
+use wavetank::learn::lesson::{LessonScript, commands, judge, opening, parse};
 use wavetank::raft::Rules;
 use wavetank::sim::Setup;
-use wavetank::timeline::{Recording, Run, Start, State};
+use wavetank::timeline::{Recording, Run, RunStateDump, StartState};
 
 /// Returns a copy of `from` after these commands.
 fn played(from: &Run, lines: &[&str]) -> Run {
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     let mut run = from.clone();
-    Script::read(&lines).and_then(|script| script.perform(&mut run)).unwrap_or_else(|flaw| panic!("{flaw}"));
+    LessonScript::read(&lines)
+        .and_then(|script| script.perform(&mut run))
+        .unwrap_or_else(|flaw| panic!("{flaw}"));
     run
 }
 
@@ -22,7 +24,7 @@ fn begun(servers: u8) -> Run {
 
 /// Returns a run's state for comparison. The event count omits refused actions.
 fn look(run: &Run) -> serde_json::Value {
-    let mut state = serde_json::to_value(State::of(run)).unwrap();
+    let mut state = serde_json::to_value(RunStateDump::of(run)).unwrap();
     state.as_object_mut().unwrap().remove("events");
     state
 }
@@ -31,8 +33,8 @@ fn look(run: &Run) -> serde_json::Value {
 fn whatever_was_played_comes_back_as_the_commands_of_a_lesson() {
     let mut lines_seen = 0;
     for seed in 0..60 {
-        let plan = if seed % 2 == 0 { Plan::Figure2 } else { Plan::All };
-        let (setup, actions) = plan.draw(seed, 5, 2_000_000, Rules::ALL_ON, |_| {});
+        let plan = if seed % 2 == 0 { FaultPlan::Figure2 } else { FaultPlan::All };
+        let (setup, actions) = plan.sample(seed, 5, 2_000_000, Rules::ALL_ON, |_| {});
         let mut run = Run::new(&setup).unwrap();
         for (at_us, action) in actions {
             run.run_until(at_us);
@@ -85,27 +87,27 @@ fn goals_are_proposed_from_what_has_changed_the_most_telling_first() {
 }
 
 /// Returns a recorded lesson in which electing S1 is the goal, and electing S2 the mistake.
-fn draft() -> Draft {
+fn draft() -> LessonDraft {
     let turn = played(&begun(3), &["kill S3"]);
     let good = played(&turn, &["timeout S1", "exchange S1 S2"]);
     let bad = played(&turn, &["timeout S2", "exchange S2 S1"]);
-    let mut draft = Draft {
+    let mut draft = LessonDraft {
         title: "A vote".into(),
         task: "S3 is down.\nMake *S1* the leader.".into(),
         turn: Some(turn.recording()),
         solution: Some(good.recording()),
         hint: "Two of three are enough.".into(),
         end: "A majority of all servers is two.".into(),
-        ..Draft::default()
+        ..LessonDraft::default()
     };
-    let aim = |found: &wavetank::learn::author::Proposal| Aim {
+    let aim = |found: &wavetank::learn::authoring::GoalProposal| DraftCondition {
         goal: found.goal.to_string(),
         text: found.text.to_string(),
     };
     draft.goals = draft.proposals(&good.recording(), false).unwrap().iter().take(1).map(aim).collect();
     let wrong = draft.proposals(&bad.recording(), true).unwrap();
     draft.wrong = Some(bad.recording());
-    draft.reply = Aim { text: "S1 was asked for its vote, and gave it.".into(), ..aim(&wrong[0]) };
+    draft.reply = DraftCondition { text: "S1 was asked for its vote, and gave it.".into(), ..aim(&wrong[0]) };
     draft
 }
 
@@ -115,7 +117,7 @@ fn a_played_lesson_is_a_file_that_the_checker_finds_good() {
     assert_eq!(draft.next(), None);
     for challenge in [false, true] {
         draft.challenge = challenge;
-        let text = draft.written().unwrap();
+        let text = draft.to_markdown().unwrap();
         let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{}\n{text}", flaws[0]));
         let flaws: Vec<String> = judge(&lesson).iter().map(ToString::to_string).collect();
         assert_eq!(flaws, [""; 0], "{text}");
@@ -127,17 +129,17 @@ fn a_played_lesson_is_a_file_that_the_checker_finds_good() {
 #[test]
 fn the_list_knows_what_comes_next() {
     let whole = draft();
-    let mut draft = Draft::default();
-    assert_eq!(draft.next(), Some(Part::Turn));
+    let mut draft = LessonDraft::default();
+    assert_eq!(draft.next(), Some(AuthoringStep::Turn));
     draft.turn = whole.turn.clone();
-    assert_eq!(draft.next(), Some(Part::Solution));
+    assert_eq!(draft.next(), Some(AuthoringStep::Solution));
     draft.solution = whole.solution.clone();
     draft.goals = whole.goals.clone();
-    assert_eq!(draft.next(), Some(Part::Title));
+    assert_eq!(draft.next(), Some(AuthoringStep::Title));
     let solution = whole.solution.clone().unwrap();
-    assert!(draft.goes_on(&solution));
-    let other = Recording { end: solution.end, ..Recording::new(Setup::new(3, 2), Start::Empty) };
-    assert!(!draft.goes_on(&other), "another run leads nowhere");
+    assert!(draft.continues_from_turn(&solution));
+    let other = Recording { end: solution.end, ..Recording::new(Setup::new(3, 2), StartState::Empty) };
+    assert!(!draft.continues_from_turn(&other), "another run leads nowhere");
 }
 
 #[test]
@@ -146,7 +148,7 @@ fn what_an_author_types_stays_text() {
     draft.task =
         "goal: be quick\n- one\n```solution\nkill S1\n---\n# A title\n<script>alert(1)</script>".into();
     draft.title = "A\nminutes: 0".into();
-    let text = draft.written().unwrap();
+    let text = draft.to_markdown().unwrap();
     let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{}\n{text}", flaws[0]));
     assert_eq!((lesson.steps.len(), lesson.steps[0].prose.len()), (2, 7));
     assert_eq!(lesson.title, "A minutes: 0");
@@ -159,11 +161,11 @@ fn a_shorter_way_takes_the_place_of_the_authors() {
     let turn = Run::replay(draft.turn.as_ref().unwrap()).unwrap();
     let long = played(&turn, &["timeout S1", "drop S1 S2", "timeout S1", "exchange S1 S2"]);
     draft.solution = Some(long.recording());
-    assert_eq!(draft.gestures().unwrap(), 3);
+    assert_eq!(draft.solution_moves().unwrap(), 3);
     let short = played(&turn, &["timeout S1", "exchange S1 S2"]);
     let from = turn.world().events();
     assert!(draft.take_shorter(&short.recording(), from).unwrap());
-    assert_eq!(draft.gestures().unwrap(), 2);
+    assert_eq!(draft.solution_moves().unwrap(), 2);
     assert!(!draft.take_shorter(&long.recording(), from).unwrap(), "a longer one does not");
 }
 
@@ -171,7 +173,7 @@ fn a_shorter_way_takes_the_place_of_the_authors() {
 fn the_documentation_shows_a_recorded_lesson_as_it_is_written() {
     let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/teaching.md")).unwrap();
     let example = text.split("\n````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
-    assert_eq!(example, draft().written().unwrap());
+    assert_eq!(example, draft().to_markdown().unwrap());
 }
 
 #[test]
@@ -185,7 +187,7 @@ fn a_lesson_that_would_keep_the_page_from_answering_is_refused() {
 
 #[test]
 fn whatever_stands_in_a_lesson_opens_or_is_refused_with_a_sentence() {
-    let text = draft().written().unwrap();
+    let text = draft().to_markdown().unwrap();
     let lines: Vec<&str> = text.lines().collect();
     let odd = [
         r#"{"crash":{"server":"S9"}}"#,

@@ -14,8 +14,8 @@ mod reads;
 mod scripts;
 mod snapshots;
 
-use wavetank::check::{Checker, Property};
-use wavetank::learn::broken;
+use wavetank::check::{Property, PropertyChecker};
+use wavetank::learn::broken_rules;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Seed, World, chaos};
 
@@ -38,11 +38,11 @@ const SAFE_ALONE: [Rule; 10] = [
 fn what_only_costs_time_is_safe() {
     for rule in SAFE_ALONE {
         for seed in 0..common::seeds(60) {
-            let plan = if seed % 2 == 0 { chaos::plan } else { chaos::plan_of_all };
+            let plan = if seed % 2 == 0 { chaos::plan } else { chaos::plan_with_extensions };
             let (mut setup, actions) = plan(Seed(seed), 0, 20_000_000);
             setup.rules_off = Rules::without(&[rule]);
             let mut world = World::new(&setup);
-            let mut checker = Checker::new(&world);
+            let mut checker = PropertyChecker::new(&world);
             for (at_us, action) in actions {
                 world.run_until(at_us, &mut checker);
                 let _ = world.act(&action, &mut checker);
@@ -71,7 +71,7 @@ fn every_recording_has_its_script() {
     for &rule in Rule::ALL {
         let scripts = ["falls", "falls_in", "falls_as"]
             .map(|how| source.matches(&format!("{how}(Rule::{rule:?},")).count());
-        let recordings = broken::of(rule).filter(|row| row.falls.is_some()).count();
+        let recordings = broken_rules::of(rule).filter(|row| row.falls.is_some()).count();
         assert_eq!(scripts.iter().sum::<usize>(), recordings, "{rule}");
     }
 }

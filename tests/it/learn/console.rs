@@ -1,14 +1,16 @@
 //! Tests the console on real runs: every command does what its help says, and bad input is harmless.
 
 use std::sync::OnceLock;
-use wavetank::console::{COMMANDS, Command, LINE_MAX, Line, Shell, complete, parse, request};
+use wavetank::console::{
+    COMMANDS, ConsoleCommand, ConsoleOutput, ConsoleShell, LINE_MAX, complete, parse, request,
+};
 use wavetank::kv::Op;
 use wavetank::raft::{RoleName, Rule, ServerId};
-use wavetank::sim::{Endpoint, Setup, What};
-use wavetank::timeline::{Run, Start};
+use wavetank::sim::{Endpoint, EventKind, Setup};
+use wavetank::timeline::{Run, StartState};
 
+mod extensions;
 mod fuzz;
-mod whole;
 
 fn s(n: u8) -> ServerId {
     ServerId::new(n).unwrap()
@@ -28,7 +30,7 @@ fn cluster() -> Run {
 
 fn in_state(state: &str) -> Run {
     let servers = state.split('/').count() as u8;
-    Run::from_start(&Setup::new(servers, 3), Start::State(state.into())).unwrap()
+    Run::from_start(&Setup::new(servers, 3), StartState::State(state.into())).unwrap()
 }
 
 fn leader(run: &Run) -> Option<ServerId> {
@@ -44,22 +46,22 @@ fn later(run: &mut Run, ms: u64) {
     run.run_until(run.world().now_us() + ms * 1000);
 }
 
-fn say(run: &mut Run, line: &str) -> Vec<Line> {
-    Shell::new().execute(line, run)
+fn say(run: &mut Run, line: &str) -> Vec<ConsoleOutput> {
+    ConsoleShell::new().execute(line, run)
 }
 
 /// Executes a line, and returns its single sentence of output, or its error.
 fn answer(run: &mut Run, line: &str) -> Result<String, String> {
     match say(run, line).as_slice() {
-        [Line::Text(text)] => Ok(text.clone()),
-        [Line::Error(text)] => Err(text.clone()),
+        [ConsoleOutput::Text(text)] => Ok(text.clone()),
+        [ConsoleOutput::Error(text)] => Err(text.clone()),
         other => panic!("{line}: one sentence was expected, not {other:?}"),
     }
 }
 
 fn table(run: &mut Run, line: &str) -> (Vec<String>, Vec<Vec<String>>) {
     match say(run, line).pop() {
-        Some(Line::Table { head, rows }) => {
+        Some(ConsoleOutput::Table { head, rows }) => {
             assert!(
                 rows.iter().all(|row| row.len() == head.len()),
                 "{line}: every row is as long as the head"
@@ -72,13 +74,13 @@ fn table(run: &mut Run, line: &str) -> (Vec<String>, Vec<Vec<String>>) {
 
 /// Executes a request, and waits for its outcome.
 fn ask(run: &mut Run, line: &str) -> String {
-    let mut shell = Shell::new();
+    let mut shell = ConsoleShell::new();
     shell.attach(run);
-    assert!(matches!(shell.execute(line, run).as_slice(), [Line::Text(_)]), "{line}");
+    assert!(matches!(shell.execute(line, run).as_slice(), [ConsoleOutput::Text(_)]), "{line}");
     assert_eq!(shell.poll(run), [], "{line}: the answer takes its time");
     later(run, 2000);
     match shell.poll(run).as_slice() {
-        [Line::Text(text) | Line::Error(text)] => text.clone(),
+        [ConsoleOutput::Text(text) | ConsoleOutput::Error(text)] => text.clone(),
         other => panic!("{line}: one answer was expected, not {other:?}"),
     }
 }
@@ -145,7 +147,7 @@ fn a_command_to_a_follower_is_redirected_where_everyone_can_see_it() {
     ask(&mut run, &format!("submit {other} hello"));
     let went = |to: ServerId| {
         run.events().iter().any(|event| match &event.what {
-            What::Delivered { message, .. } => {
+            EventKind::Delivered { message, .. } => {
                 message.from.server().is_none() && message.to == Endpoint::Server(to)
             }
             _ => false,
@@ -159,13 +161,13 @@ fn what_nobody_answers_is_unknown_and_what_nobody_takes_has_failed() {
     let mut run = cluster();
     let leader = leader(&run).unwrap();
     let others: Vec<String> = run.world().ids().filter(|&id| id != leader).map(|id| id.to_string()).collect();
-    let mut shell = Shell::new();
+    let mut shell = ConsoleShell::new();
     shell.execute("kill S1 S2 S3 S4 S5", &mut run);
     shell.execute(&format!("restart {leader}"), &mut run);
     shell.execute("put x 1", &mut run);
     later(&mut run, 8000);
     let lines = shell.poll(&run);
-    let [Line::Error(text)] = lines.as_slice() else { panic!("{lines:?}") };
+    let [ConsoleOutput::Error(text)] = lines.as_slice() else { panic!("{lines:?}") };
     assert!(text.contains("outcome unknown after") || text.contains("failed after"), "{text}");
     assert!(
         text.contains("it may have taken effect, may take effect later, or may never take effect"),
@@ -178,7 +180,7 @@ fn what_nobody_answers_is_unknown_and_what_nobody_takes_has_failed() {
 #[test]
 fn after_a_reset_the_answers_of_the_new_run_are_told() {
     let mut run = cluster();
-    let mut shell = Shell::new();
+    let mut shell = ConsoleShell::new();
     for line in ["put a 1", "put a 2", "put a 3"] {
         shell.execute(line, &mut run);
         later(&mut run, 300);
@@ -194,14 +196,14 @@ fn after_a_reset_the_answers_of_the_new_run_are_told() {
 #[test]
 fn more_answers_than_a_client_remembers_are_counted() {
     let mut run = cluster();
-    let mut shell = Shell::new();
+    let mut shell = ConsoleShell::new();
     shell.attach(&run);
     for n in 0..12 {
         shell.execute(&format!("put k{n} v"), &mut run);
     }
     later(&mut run, 5000);
     let lines = shell.poll(&run);
-    assert_eq!(lines[0], Line::Text("(4 earlier results are not shown.)".into()));
+    assert_eq!(lines[0], ConsoleOutput::Text("(4 earlier results are not shown.)".into()));
     assert_eq!(lines.len(), 9);
 }
 
@@ -227,7 +229,7 @@ fn a_long_log_is_shown_from_its_end() {
     let entries = "1".repeat(250);
     let mut run = in_state(&format!("S1:F1 {entries}"));
     let lines = say(&mut run, "show_log S1");
-    assert_eq!(lines[0], Line::Text("The last 100 of 250 entries:".into()));
+    assert_eq!(lines[0], ConsoleOutput::Text("The last 100 of 250 entries:".into()));
     let (_, rows) = table(&mut run, "show_log S1");
     assert_eq!((rows.len(), rows[0][0].as_str(), rows[99][0].as_str()), (100, "151", "250"));
 }
@@ -367,12 +369,12 @@ fn help_names_every_command_and_explains_each() {
     for help in COMMANDS {
         for name in std::iter::once(&help.name).chain(help.aliases) {
             assert!(
-                matches!(parse(&format!("help {name}")), Ok(Command::Help(Some(found))) if found == help)
+                matches!(parse(&format!("help {name}")), Ok(ConsoleCommand::Help(Some(found))) if found == help)
             );
         }
     }
     assert!(answer(&mut run, "help sttaus").unwrap_err().contains("Did you mean ‘status’?"));
-    assert_eq!(say(&mut run, "clear"), [Line::Clear]);
+    assert_eq!(say(&mut run, "clear"), [ConsoleOutput::Clear]);
     assert_eq!(say(&mut run, "   "), []);
 }
 
@@ -418,7 +420,7 @@ fn what_is_no_command_is_refused_with_a_sentence_that_helps_and_nothing_happens(
 #[test]
 fn quotes_keep_text_together_and_text_stays_text() {
     let put = |line: &str| match parse(line) {
-        Ok(Command::Ask(Op::Put { key, value }, None, None)) => (key, value),
+        Ok(ConsoleCommand::Ask(Op::Put { key, value }, None, None)) => (key, value),
         other => panic!("{line}: {other:?}"),
     };
     let own = |key: &str, value: &str| (key.to_string(), value.to_string());
@@ -428,7 +430,7 @@ fn quotes_keep_text_together_and_text_stays_text() {
     assert_eq!(put(r#"put x "a\\b\n""#), own("x", r"a\b\n"));
     assert_eq!(put("set a=b=c"), own("a", "b=c"));
     assert_eq!(put("put <img> &amp;"), own("<img>", "&amp;"));
-    assert_eq!(parse("set 'x=1'"), Ok(Command::Ask(Op::Set { value: "x=1".into() }, None, None)));
+    assert_eq!(parse("set 'x=1'"), Ok(ConsoleCommand::Ask(Op::Set { value: "x=1".into() }, None, None)));
 }
 
 #[test]
@@ -450,7 +452,7 @@ fn the_box_and_the_console_speak_one_language_for_clients() {
         ("'UPDATE s=1'", Op::Submit { text: own("UPDATE s=1") }),
     ];
     for (line, op) in table {
-        assert_eq!(parse(line), Ok(Command::Ask(op.clone(), None, None)), "{line}");
+        assert_eq!(parse(line), Ok(ConsoleCommand::Ask(op.clone(), None, None)), "{line}");
         assert_eq!(request(line), Ok((op, None, None)), "{line}");
     }
     for line in ["hello", "x", "dog", "cats", "a b c", "buy  milk", "UPDATE users SET a=1", "你好"] {
@@ -487,7 +489,7 @@ fn where_a_word_means_two_things_the_answer_says_which_was_taken() {
 #[test]
 fn lines_are_remembered_and_walked_through_with_what_was_being_typed_at_the_end() {
     let mut run = cluster();
-    let mut shell = Shell::new();
+    let mut shell = ConsoleShell::new();
     assert_eq!((shell.older("x"), shell.newer()), (None, None));
     for line in ["status", "status", "heal", "nonsense", ""] {
         shell.execute(line, &mut run);
@@ -533,7 +535,8 @@ fn every_action_is_announced_before_it_is_done() {
     let mut run = cluster();
     let mut noted = Vec::new();
     for line in ["put x 1", "state S3 leader", "kill S9", "status", "partition S1"] {
-        Shell::new().execute_noting(line, &mut run, &mut |when, action| noted.push((when, action.clone())));
+        ConsoleShell::new()
+            .execute_noting(line, &mut run, &mut |when, action| noted.push((when, action.clone())));
     }
     let recorded: Vec<_> =
         run.recording().actions.iter().map(|stamped| (stamped.when, stamped.action.clone())).collect();
@@ -546,10 +549,10 @@ fn a_whole_state_is_shown_in_shorthand_and_asks_for_a_new_run() {
     let text = "S1:L2 12 c1 / S2:F2 12 / S3:x1 1";
     let mut run = in_state(text);
     assert_eq!(answer(&mut run, "state").unwrap(), text);
-    assert_eq!(say(&mut run, &format!("state {text}")), [Line::Begin(text.into())]);
-    assert_eq!(say(&mut run, "state S1:L1"), [Line::Begin("S1:L1".into())]);
+    assert_eq!(say(&mut run, &format!("state {text}")), [ConsoleOutput::Begin(text.into())]);
+    assert_eq!(say(&mut run, "state S1:L1"), [ConsoleOutput::Begin("S1:L1".into())]);
     // An unreachable state opens too, but a malformed one does not.
-    assert_eq!(say(&mut run, "state S1:L2 / S2:L2"), [Line::Begin("S1:L2 / S2:L2".into())]);
+    assert_eq!(say(&mut run, "state S1:L2 / S2:L2"), [ConsoleOutput::Begin("S1:L2 / S2:L2".into())]);
     for (line, expected) in [
         ("state S1:Q2 / S2", "F, P, C, L or x"),
         ("state S1 21 / S2", "cannot decrease"),

@@ -2,7 +2,7 @@
 //! explain each case.
 
 use super::lessons::{names, text};
-use wavetank::learn::lesson::{AnswerKind, LEVEL_MAX, Span, parse_presented, question};
+use wavetank::learn::lesson::{AnswerKind, InlineSpan, LEVEL_MAX, parse_presented, question};
 
 /// Returns a lesson's prose in lowercase.
 fn prose(name: &str) -> String {
@@ -64,7 +64,7 @@ fn a_generated_question_explains_its_own_case_and_claims_no_fresh_election() {
         assert!(!format!("{:?}", asked.text).contains("just been elected"), "{seed}");
         // Whether a log can exist is settled by a run or an objection instead.
         if !format!("{:?}", asked.text).contains("Could Raft reach") {
-            let Span::Plain(case) = &asked.because[0] else { panic!("{seed}") };
+            let InlineSpan::Plain(case) = &asked.because[0] else { panic!("{seed}") };
             assert!(
                 asked.because.len() > 1 && case.contains(|it: char| it.is_ascii_digit()),
                 "{seed}: {case}"
@@ -89,7 +89,7 @@ fn list_questions(language: &str) -> Vec<(Vec<usize>, usize)> {
                 continue;
             };
             let mut run = lesson.opening(at).unwrap();
-            step.happen(&mut run).unwrap();
+            step.play_predicted_event(&mut run).unwrap();
             let right = presentation.right(&lesson, at, &run).unwrap();
             for (_, choice) in question.choices.iter().enumerate().filter(|(n, _)| *n != right) {
                 assert!(

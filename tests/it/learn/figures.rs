@@ -5,12 +5,14 @@
 
 use crate::common;
 
-use common::{crash, drop_all, elect_by, log, propose, replicate, restart, s, settle, still, term, time_out};
+use common::{
+    crash, drop_all, elect_by, log, manual_state, propose, replicate, restart, s, settle, term, time_out,
+};
 use std::path::Path;
 use wavetank::learn::lesson::{judge, parse};
 use wavetank::raft::{Index, RoleName, Rules, Term};
-use wavetank::sim::{Action, Bootstrap, Options, Setup};
-use wavetank::timeline::{BranchData, Caption, Document, Opening, Run};
+use wavetank::sim::{Action, Bootstrap, Setup, SimOptions};
+use wavetank::timeline::{BranchData, Caption, InitialPlayback, Run, RunDocument};
 
 /// The logs of all servers.
 fn logs(run: &Run) -> Vec<String> {
@@ -53,8 +55,8 @@ fn lead(run: &mut Run, leader: u8, voters: &[u8], commands: usize) {
 
 /// Figure 7: from empty logs to a leader of term 8 with the followers (a) to (f), which are S2 to S7. The
 /// history of (f) follows the paper.
-fn figure_7() -> Document {
-    let mut run = still(&Setup::new(7, 8), "S1 / S2 / S3 / S4 / S5 / S6 / S7");
+fn figure_7() -> RunDocument {
+    let mut run = manual_state(&Setup::new(7, 8), "S1 / S2 / S3 / S4 / S5 / S6 / S7");
     let mut captions = Vec::new();
 
     lead(&mut run, 1, &[2, 3, 4], 3);
@@ -109,8 +111,9 @@ fn figure_7() -> Document {
 }
 
 /// Figure 8: (a) to (d) in one branch, and (e) in another that leaves it after (c). All rules are on: everything in it is Raft.
-fn figure_8() -> Document {
-    let mut run = still(&Setup::new(5, 8), "S1:L2 1 c1 / S2:F2 1 c1 / S3:F2 1 c1 / S4:F2 1 c1 / S5:F2 1 c1");
+fn figure_8() -> RunDocument {
+    let mut run =
+        manual_state(&Setup::new(5, 8), "S1:L2 1 c1 / S2:F2 1 c1 / S3:F2 1 c1 / S4:F2 1 c1 / S5:F2 1 c1");
     let mut captions = Vec::new();
 
     take(&mut run, 1, "two");
@@ -172,7 +175,7 @@ fn figure_8() -> Document {
     drop_all(&mut other, |_| true);
     time_out(&mut other, 5);
     for voter in [2, 3, 4] {
-        common::ask_by_hand(&mut other, 5, voter);
+        common::deliver_round_trip(&mut other, 5, voter);
     }
     drop_all(&mut other, |_| true);
     assert_eq!(logs(&other), ["124", "124", "124", "1", "13"]);
@@ -190,37 +193,37 @@ fn figure_8() -> Document {
         marks: Vec::new(),
         captions,
     };
-    Document {
+    RunDocument {
         name: "figure-8".into(),
         branches: vec![
             branch(&run, "figure-8", None, 0, captions),
             branch(&other, "figure-8-other", Some(0), fork, others),
         ],
-        open: Opening { events: Some(0), playing: false },
-        ..Document::of(run.recording())
+        open: InitialPlayback { events: Some(0), playing: false },
+        ..RunDocument::of(run.recording())
     }
 }
 
 /// Returns a document with one branch and these captions.
-fn told(name: &str, run: &Run, captions: Vec<Caption>) -> Document {
+fn told(name: &str, run: &Run, captions: Vec<Caption>) -> RunDocument {
     assert_eq!((run.violations(), run.world().rules()), (&[][..], Rules::ALL_ON));
-    let mut document = Document::of(run.recording());
+    let mut document = RunDocument::of(run.recording());
     document.name = name.into();
     document.branches[0].name = name.into();
     document.branches[0].captions = captions;
-    document.open = Opening { events: Some(0), playing: false };
+    document.open = InitialPlayback { events: Some(0), playing: false };
     document
 }
 
 /// Two candidates share the votes, three times in a row, until one of them is earlier (§5.2).
-fn split_vote() -> Document {
-    let mut run = still(&Setup::new(5, 8), "S1 / S2 / S3 / S4 / S5");
+fn split_vote() -> RunDocument {
+    let mut run = manual_state(&Setup::new(5, 8), "S1 / S2 / S3 / S4 / S5");
     let mut captions = Vec::new();
     crash(&mut run, 5);
     let both_stand = |run: &mut Run| [1, 2].into_iter().for_each(|n| time_out(run, n));
     let share = |run: &mut Run| {
-        common::ask_by_hand(run, 1, 3);
-        common::ask_by_hand(run, 2, 4);
+        common::deliver_round_trip(run, 1, 3);
+        common::deliver_round_trip(run, 2, 4);
         drop_all(run, |_| true);
         assert_eq!(common::leader(run), None);
     };
@@ -241,8 +244,9 @@ fn split_vote() -> Document {
 }
 
 /// Two servers lead at once, each in a term of its own, and only one of them can commit (§5.1).
-fn two_leaders() -> Document {
-    let mut run = still(&Setup::new(5, 8), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1 / S4:F1 1 c1 / S5:F1 1 c1");
+fn two_leaders() -> RunDocument {
+    let mut run =
+        manual_state(&Setup::new(5, 8), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1 / S4:F1 1 c1 / S5:F1 1 c1");
     let mut captions = Vec::new();
     common::act(&mut run, common::groups("12 345"));
     take(&mut run, 1, "lost");
@@ -272,7 +276,7 @@ fn two_leaders() -> Document {
 }
 
 /// An example that is written as a lesson in `tests/told`. Each step is a part, and its goals check what the caption says.
-fn from_lesson(path: &Path) -> Document {
+fn from_lesson(path: &Path) -> RunDocument {
     let name = path.file_stem().unwrap().to_str().unwrap();
     let lesson = parse(&std::fs::read_to_string(path).unwrap()).expect(name);
     let flaws = judge(&lesson);
@@ -285,19 +289,19 @@ fn from_lesson(path: &Path) -> Document {
     told(name, &run, captions)
 }
 
-fn three(options: Options) -> Setup {
+fn three(options: SimOptions) -> Setup {
     Setup { options, ..Setup::new(3, 8) }
 }
 
 /// As in etcd, the logs begin with entries of a term that has no leader.
-fn bootstrap() -> Document {
-    let options = Options { bootstrap: Bootstrap::Members, noop: true, ..Options::default() };
+fn bootstrap() -> RunDocument {
+    let options = SimOptions { bootstrap: Bootstrap::Members, noop: true, ..SimOptions::default() };
     let (mut run, mut captions) = (Run::new(&three(options)).unwrap(), Vec::new());
     common::act(&mut run, Action::Manual { on: true });
     time_out(&mut run, 1);
     common::assert_state(&run, "S1:C2 111 c3 / S2:F1 111 c3 / S3:F1 111 c3");
     part(&run, "bootstrap-a", &mut captions);
-    common::ask_by_hand(&mut run, 1, 2);
+    common::deliver_round_trip(&mut run, 1, 2);
     bring(&mut run, 1, &[2, 3], "1112");
     assert_eq!((commit(&run, 1), run.checker().leader_of(Term(1))), (Index(4), None));
     part(&run, "bootstrap-b", &mut captions);
@@ -305,12 +309,12 @@ fn bootstrap() -> Document {
 }
 
 /// As in NATS, a new cluster needs every vote.
-fn unanimous_start() -> Document {
-    let options = Options { unanimous_start: true, ..Options::default() };
-    let (mut run, mut captions) = (still(&three(options), "S1 / S2 / S3"), Vec::new());
+fn unanimous_start() -> RunDocument {
+    let options = SimOptions { unanimous_start: true, ..SimOptions::default() };
+    let (mut run, mut captions) = (manual_state(&three(options), "S1 / S2 / S3"), Vec::new());
     crash(&mut run, 3);
     time_out(&mut run, 1);
-    common::ask_by_hand(&mut run, 1, 2);
+    common::deliver_round_trip(&mut run, 1, 2);
     assert_eq!(common::leader(&run), None);
     part(&run, "unanimous-start-a", &mut captions);
     drop_all(&mut run, |_| true);
@@ -321,14 +325,14 @@ fn unanimous_start() -> Document {
 }
 
 /// As in PySyncObj, a candidate that is refused learns nothing.
-fn silent_refusal() -> Document {
-    let options = Options { silent_refusal: true, ..Options::default() };
-    let (mut run, mut captions) = (still(&three(options), "S1:F1 1 / S2:F5 1 / S3:F5 1"), Vec::new());
+fn silent_refusal() -> RunDocument {
+    let options = SimOptions { silent_refusal: true, ..SimOptions::default() };
+    let (mut run, mut captions) = (manual_state(&three(options), "S1:F1 1 / S2:F5 1 / S3:F5 1"), Vec::new());
     for (asked, name) in [(2, "silent-refusal-a"), (3, "silent-refusal-b")] {
         time_out(&mut run, 1);
         for voter in [2, 3] {
             common::deliver(&mut run, 1, voter);
-            assert_eq!((common::on_way(&run, voter, 1).len(), term(&run, 1)), (0, Term(asked)));
+            assert_eq!((common::in_flight_between(&run, voter, 1).len(), term(&run, 1)), (0, Term(asked)));
         }
         part(&run, name, &mut captions);
     }
@@ -336,8 +340,8 @@ fn silent_refusal() -> Document {
 }
 
 /// As in OVSDB, a leader without a majority becomes a candidate.
-fn stand_after_loss() -> Document {
-    let options = Options { stand_after_loss: true, check_quorum: true, ..Options::default() };
+fn stand_after_loss() -> RunDocument {
+    let options = SimOptions { stand_after_loss: true, check_quorum: true, ..SimOptions::default() };
     let mut run = common::state_with(&three(options), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1");
     let mut captions = Vec::new();
     let role = |run: &Run| common::server(run, 1).node.role().name();
@@ -354,8 +358,8 @@ fn stand_after_loss() -> Document {
 }
 
 /// As in Canonical's libraft, a new leader appends nothing.
-fn no_noop() -> Document {
-    let mut run = still(&three(Options::default()), "S1:F1 1 / S2:F1 1 / S3:F1 1");
+fn no_noop() -> RunDocument {
+    let mut run = manual_state(&three(SimOptions::default()), "S1:F1 1 / S2:F1 1 / S3:F1 1");
     let mut captions = Vec::new();
     lead(&mut run, 1, &[2], 0);
     [2, 3].into_iter().for_each(|follower| replicate(&mut run, 1, follower));
@@ -384,6 +388,6 @@ fn each_figure_is_what_its_script_comes_to() {
         }
         let kept = std::fs::read_to_string(&path).unwrap();
         assert!(kept.trim() == now.trim(), "{file} is out of date");
-        assert_eq!(Document::from_text(&kept).unwrap(), document);
+        assert_eq!(RunDocument::from_text(&kept).unwrap(), document);
     }
 }

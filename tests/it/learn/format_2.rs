@@ -1,6 +1,6 @@
 //! What `format: 2` adds to a lesson file, and that files without it stay as they were.
 
-use wavetank::learn::lesson::{Presentation, judge_presented, parse_presented};
+use wavetank::learn::lesson::{LessonPresentation, judge_presented, parse_presented};
 
 const START: &str = "Go.\n\n```start\nservers 3\nmanual\n```\n";
 const TWO_GOALS: &str = "tools: crash, restart\ngoal: Down :: not up(S1)\ngoal: Back :: up(S1) and once(not up(S1))\n\
@@ -28,7 +28,7 @@ fn a_file_without_the_line_keeps_its_prose() {
     let text = "# A\nminutes: 1\n\nFormat: free.\n\nShow: everything.\n\nDo: nothing.\n";
     let (lesson, presentation) = parse_presented(text).unwrap();
     assert_eq!((lesson.steps[0].prose.len(), presentation.is_format_2), (3, false));
-    assert_eq!(presentation.steps, Presentation::plain(&lesson).steps);
+    assert_eq!(presentation.steps, LessonPresentation::plain(&lesson).steps);
 }
 
 #[test]

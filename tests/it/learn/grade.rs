@@ -1,36 +1,44 @@
 //! Tests the grading of honest and tampered submissions.
 
 use std::sync::Arc;
-use wavetank::learn::grade::{Assignment, Grade, Outcome};
-use wavetank::learn::lesson::{Script, parse, parse_presented};
-use wavetank::learn::record::{Answer, Progress, Record, Seal, Work};
+use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskOutcome};
+use wavetank::learn::lesson::{LessonScript, parse, parse_presented};
+use wavetank::learn::progress::{
+    CourseProgress, FileIntegrity, LessonProgress, RecordedAnswer, SubmittedSolution,
+};
 use wavetank::timeline::{Recording, Run};
 
 const VOTES: &str = include_str!("../../../static/lessons/en/votes.md");
 
 /// Returns the progress of a learner who plays each first solution, and answers as `choose` says.
-fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> Progress {
+fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> LessonProgress {
     let (lesson, presentation) = parse_presented(text).unwrap();
-    let mut progress = Progress { lesson: presentation.progress_name("votes"), ..Progress::default() };
+    let mut progress =
+        LessonProgress { lesson: presentation.progress_name("votes"), ..LessonProgress::default() };
     for (number, step) in lesson.steps.iter().enumerate() {
         let mut run = lesson.opening(number).unwrap();
-        step.happen(&mut run).unwrap();
+        step.play_predicted_event(&mut run).unwrap();
         if let Some(question) = &step.question {
             let right = question.right(&run).unwrap();
-            progress.answers.push((number, Answer { chosen: choose(number, right), right }));
+            progress.answers.push((number, RecordedAnswer { chosen: choose(number, right), right }));
         }
         let from = run.world().events();
         if let Some(solution) = step.solutions.first() {
             solution.perform(&mut run).unwrap();
             let goals = (0..step.goals.len()).collect();
-            progress.works.push(Work { step: number, goals, from, run: Arc::new(run.recording()) });
+            progress.works.push(SubmittedSolution {
+                step: number,
+                goals,
+                from,
+                run: Arc::new(run.recording()),
+            });
         }
     }
     progress
 }
 
-fn assignment() -> Assignment {
-    Assignment::new(parse(VOTES).unwrap()).unwrap()
+fn assignment() -> AssignmentGrader {
+    AssignmentGrader::new(parse(VOTES).unwrap()).unwrap()
 }
 
 #[test]
@@ -38,12 +46,12 @@ fn honest_work_is_graded_by_what_it_does() {
     let assignment = assignment();
     let all = assignment.grade(&done(VOTES, |_, right| right));
     assert_eq!(assignment.right(&all), assignment.questions.len());
-    assert!(all.tasks.iter().all(|outcome| *outcome == Outcome::Reached), "{all:?}");
+    assert!(all.tasks.iter().all(|outcome| *outcome == TaskOutcome::Reached), "{all:?}");
     let none = assignment.grade(&done(VOTES, |_, right| usize::from(right == 0)));
     assert_eq!(assignment.right(&none), 0);
-    let nothing = assignment.grade(&Progress::default());
+    let nothing = assignment.grade(&LessonProgress::default());
     assert_eq!(nothing.answers, vec![None; assignment.questions.len()]);
-    assert!(nothing.tasks.iter().all(|outcome| *outcome == Outcome::Missing));
+    assert!(nothing.tasks.iter().all(|outcome| *outcome == TaskOutcome::Missing));
 }
 
 /// Every solution of every lesson is handed in as it is, and then tampered with in each of these ways.
@@ -53,42 +61,44 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
     let mut exports = 0;
     for path in files.map(|file| file.unwrap().path()).filter(|path| !path.ends_with("index.json")) {
         let (lesson, presentation) = parse_presented(&std::fs::read_to_string(&path).unwrap()).unwrap();
-        let assignment = Assignment::presented(lesson.clone(), presentation).unwrap();
+        let assignment = AssignmentGrader::presented(lesson.clone(), presentation).unwrap();
         for (place, number) in assignment.tasks().enumerate() {
             let (step, mut begun) = (&lesson.steps[number], lesson.opening(number).unwrap());
-            step.happen(&mut begun).unwrap();
+            step.play_predicted_event(&mut begun).unwrap();
             let mut verdict_from = |run: Recording, from: u64| {
                 let goals = (0..step.goals.len()).collect();
-                let works = vec![Work { step: number, goals, from, run: Arc::new(run) }];
-                let record =
-                    Record { lessons: vec![Progress { works, ..Progress::default() }], ..Record::default() };
+                let works = vec![SubmittedSolution { step: number, goals, from, run: Arc::new(run) }];
+                let record = CourseProgress {
+                    lessons: vec![LessonProgress { works, ..LessonProgress::default() }],
+                    ..CourseProgress::default()
+                };
                 exports += 1;
                 assignment
-                    .grade(&Record::from_file(&record.to_file()).unwrap().0.lessons[0])
+                    .grade(&CourseProgress::from_file(&record.to_file()).unwrap().0.lessons[0])
                     .tasks
                     .remove(place)
             };
             // The solution to an experiment step is its slider's position.
             if let Some(measure) = &assignment.presentation().steps[number].measure {
                 let solution = measure.solution().unwrap().parse().unwrap();
-                assert_eq!(verdict_from(begun.recording(), solution), Outcome::Reached, "{path:?}");
+                assert_eq!(verdict_from(begun.recording(), solution), TaskOutcome::Reached, "{path:?}");
                 assert!(
-                    matches!(verdict_from(begun.recording(), 1 << 30), Outcome::Broken { .. }),
+                    matches!(verdict_from(begun.recording(), 1 << 30), TaskOutcome::Broken { .. }),
                     "{path:?}"
                 );
                 continue;
             }
             let mut verdict = |run| verdict_from(run, begun.world().events());
-            assert_eq!(verdict(begun.recording()), Outcome::NotReached, "{path:?}: cut short");
+            assert_eq!(verdict(begun.recording()), TaskOutcome::NotReached, "{path:?}: cut short");
             for solution in &step.solutions {
                 let (mut run, at) = (begun.clone(), (&path, solution.line));
                 solution.perform(&mut run).unwrap();
-                assert_eq!(verdict(run.recording()), Outcome::Reached, "{at:?}");
+                assert_eq!(verdict(run.recording()), TaskOutcome::Reached, "{at:?}");
                 let later = verdict(Recording { semantics: 99, ..run.recording() });
-                assert!(matches!(later, Outcome::Broken { .. }), "{at:?}");
+                assert!(matches!(later, TaskOutcome::Broken { .. }), "{at:?}");
                 let mut other = run.recording();
                 other.setup.seed.0 += 1;
-                assert_eq!(verdict(other), Outcome::Elsewhere, "{at:?}");
+                assert_eq!(verdict(other), TaskOutcome::Elsewhere, "{at:?}");
             }
         }
     }
@@ -101,27 +111,28 @@ fn a_run_earns_nothing_without_the_opening_commands_or_with_other_rules_or_tools
     let text = "# Elect\nminutes: 1\n\nS3 is down.\n\n```start\nservers 3\nmanual\nkill S3\n```\n\
                 tools: fire, deliver, drop\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\nexchange S1 S2\n```\n";
     let lesson = parse(text).unwrap();
-    let (task, assignment) = (lesson.task(0).unwrap(), Assignment::new(lesson.clone()).unwrap());
+    let (task, assignment) = (lesson.task(0).unwrap(), AssignmentGrader::new(lesson.clone()).unwrap());
     let cases = [
-        ("manual; kill S3; timeout S1; exchange S1 S2", Outcome::Reached, Some(2)),
-        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", Outcome::Reached, Some(2)),
-        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", Outcome::OtherTools, None),
-        ("manual; kill S3; timeout S1; manual off; wait 100ms", Outcome::OtherTools, None),
-        ("manual; kill S3; timeout S1", Outcome::NotReached, None),
-        ("manual; timeout S1; exchange S1 S3", Outcome::Elsewhere, None),
+        ("manual; kill S3; timeout S1; exchange S1 S2", TaskOutcome::Reached, Some(2)),
+        ("manual; kill S3; timeout S1; drop S1 S3; exchange S1 S2", TaskOutcome::Reached, Some(2)),
+        ("manual; kill S3; restart S3; timeout S1; exchange S1 S3", TaskOutcome::OtherTools, None),
+        ("manual; kill S3; timeout S1; manual off; wait 100ms", TaskOutcome::OtherTools, None),
+        ("manual; kill S3; timeout S1", TaskOutcome::NotReached, None),
+        ("manual; timeout S1; exchange S1 S3", TaskOutcome::Elsewhere, None),
         (
             r#"manual; kill S3; {"setRules":{"off":["quorumOfAll"]}}; timeout S1; exchange S1 S2"#,
-            Outcome::OtherRules,
+            TaskOutcome::OtherRules,
             None,
         ),
     ];
     for (commands, outcome, score) in cases {
         let mut run = Run::new(lesson.opening(0).unwrap().world().setup()).unwrap();
         let lines: Vec<String> = commands.split("; ").map(String::from).collect();
-        Script::read(&lines).unwrap().perform(&mut run).unwrap();
-        let works = vec![Work { step: 0, goals: vec![0], from: 0, run: Arc::new(run.recording()) }];
+        LessonScript::read(&lines).unwrap().perform(&mut run).unwrap();
+        let works =
+            vec![SubmittedSolution { step: 0, goals: vec![0], from: 0, run: Arc::new(run.recording()) }];
         assert_eq!(
-            assignment.grade(&Progress { works, ..Progress::default() }).tasks,
+            assignment.grade(&LessonProgress { works, ..LessonProgress::default() }).tasks,
             [outcome],
             "{commands}"
         );
@@ -138,17 +149,17 @@ fn a_saved_step_beyond_the_end_means_the_last_one() {
 
 #[test]
 fn a_file_says_whether_it_was_edited() {
-    let record = Record { lessons: vec![done(VOTES, |_, _| 0)], ..Record::default() };
+    let record = CourseProgress { lessons: vec![done(VOTES, |_, _| 0)], ..CourseProgress::default() };
     let file = record.to_file();
-    assert_eq!(Record::from_file(&file), Some((record.clone(), Seal::Whole)));
+    assert_eq!(CourseProgress::from_file(&file), Some((record.clone(), FileIntegrity::Whole)));
     let edited = file.replacen("\"chosen\":0", "\"chosen\":1", 1);
     assert_ne!(edited, file);
-    assert_eq!(Record::from_file(&edited).unwrap().1, Seal::Changed);
+    assert_eq!(CourseProgress::from_file(&edited).unwrap().1, FileIntegrity::Changed);
     // Earlier versions saved the file without a digest.
     let bare = serde_json::to_string(&record).unwrap();
-    assert_eq!(Record::from_file(&bare), Some((record, Seal::None)));
+    assert_eq!(CourseProgress::from_file(&bare), Some((record, FileIntegrity::None)));
     for wrong in ["", "{}", "{\"lessons\":3}", "[1]", "\"lessons\"", &file[..file.len() / 2]] {
-        assert_eq!(Record::from_file(wrong), None, "{wrong}");
+        assert_eq!(CourseProgress::from_file(wrong), None, "{wrong}");
     }
 }
 
@@ -157,7 +168,7 @@ fn a_question_tells_the_strong_from_the_weak() {
     let assignment = assignment();
     let first = assignment.questions[0].0;
     // Half of the class is always right and half is always wrong; the first question can be the other way round.
-    let class = |turned: bool| -> Vec<Grade> {
+    let class = |turned: bool| -> Vec<StudentGrade> {
         let learner = |strong: bool| {
             let wrong = |right: usize| usize::from(right == 0);
             done(
@@ -186,14 +197,14 @@ fn the_docs_show_what_a_class_looks_like() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("class");
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();
-    let write = |name: &str, progress: Progress, edit: &dyn Fn(String) -> String| {
-        let record = Record { lessons: vec![progress], ..Record::default() };
+    let write = |name: &str, progress: LessonProgress, edit: &dyn Fn(String) -> String| {
+        let record = CourseProgress { lessons: vec![progress], ..CourseProgress::default() };
         std::fs::write(folder.join(format!("{name}.json")), edit(record.to_file())).unwrap();
     };
     let wrong = |step, right| if step == 3 { right } else { usize::from(right == 0) };
     write("ada", done(VOTES, |_, right| right), &|text| text);
     write("bob", done(VOTES, wrong), &|text| text.replacen("\"asked\":0", "\"asked\":9", 1));
-    write("carl", Progress { lesson: "commit".into(), ..Progress::default() }, &|text| text);
+    write("carl", LessonProgress { lesson: "commit".into(), ..LessonProgress::default() }, &|text| text);
     let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_wavetank"));
     let votes = concat!(env!("CARGO_MANIFEST_DIR"), "/static/lessons/en/votes.md");
     let output = command.arg("grade").arg(&folder).args(["--assignment", votes]).output().unwrap();

@@ -5,28 +5,30 @@
 
 use crate::common::broken_rule_replays;
 
-use broken_rule_replays::{Fall, Judged, RECORDINGS, fallen, judge_all, recording, replay};
+use broken_rule_replays::{
+    BrokenRuleResult, PropertyViolation, RECORDINGS, judge_all, list_violations, recording, replay,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 use wavetank::check::Property;
-use wavetank::learn::broken::{TABLE, costs_only_availability};
+use wavetank::learn::broken_rules::{TABLE, costs_only_availability};
 use wavetank::learn::lesson::experiment;
-use wavetank::learn::together;
+use wavetank::learn::rule_pairs;
 use wavetank::raft::{Rule, Rules};
-use wavetank::sim::Options;
+use wavetank::sim::SimOptions;
 
 const INDEX: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/static/broken/index.json");
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/broken-rules.md");
 
 /// All recordings, judged once.
-fn judged() -> &'static [Judged] {
-    static JUDGED: OnceLock<Vec<Judged>> = OnceLock::new();
+fn judged() -> &'static [BrokenRuleResult] {
+    static JUDGED: OnceLock<Vec<BrokenRuleResult>> = OnceLock::new();
     JUDGED.get_or_init(judge_all)
 }
 
 #[test]
 fn each_rule_is_caught_by_the_property_that_it_is_for() {
-    for Judged { row, falls, .. } in judged() {
+    for BrokenRuleResult { row, falls, .. } in judged() {
         let falls: Vec<Property> = falls.iter().map(|fall| fall.property).collect();
         let Some(property) = row.falls else { continue };
         assert!(
@@ -82,8 +84,9 @@ fn the_table_names_the_promise_that_a_rule_is_made_for() {
 
 #[test]
 fn where_a_leader_lacks_what_is_committed_state_machines_part_in_the_end() {
-    let incomplete = |one: &&Judged| one.row.falls == Some(Property::LeaderCompleteness);
-    let place = |one: &Judged, property| one.falls.iter().position(|fall| fall.property == property);
+    let incomplete = |one: &&BrokenRuleResult| one.row.falls == Some(Property::LeaderCompleteness);
+    let place =
+        |one: &BrokenRuleResult, property| one.falls.iter().position(|fall| fall.property == property);
     for one in judged().iter().filter(incomplete) {
         let first = place(one, Property::LeaderCompleteness);
         let then = place(one, Property::StateMachineSafety);
@@ -93,10 +96,10 @@ fn where_a_leader_lacks_what_is_committed_state_machines_part_in_the_end() {
 
 #[test]
 fn the_table_says_what_else_a_recording_depends_on() {
-    let parts = |options: &Options| -> BTreeMap<String, serde_json::Value> {
+    let parts = |options: &SimOptions| -> BTreeMap<String, serde_json::Value> {
         serde_json::from_value(serde_json::to_value(options).unwrap()).unwrap()
     };
-    let usual = parts(&Options::default());
+    let usual = parts(&SimOptions::default());
     for row in TABLE.iter().filter(|row| row.falls.is_some()) {
         let setup = recording(row).setup;
         let off: Vec<Rule> = [row.rule].iter().chain(row.besides).copied().collect();
@@ -114,7 +117,7 @@ fn what_is_off_besides_breaks_nothing_by_itself_and_hides_the_rest() {
     for row in rows {
         // Every row is already checked to violate nothing with its rule on and the other listed rules off.
         let alone = replay(&recording(row), Rules::without(&[row.rule]));
-        assert_eq!(fallen(row, &alone), [], "{}: the others are not needed", row.name());
+        assert_eq!(list_violations(row, &alone), [], "{}: the others are not needed", row.name());
     }
 }
 
@@ -151,7 +154,7 @@ fn the_page_is_what_was_found() {
 
 #[test]
 fn an_experiment_names_a_property_only_if_its_recording_violates_it() {
-    for Judged { row, falls, .. } in judged() {
+    for BrokenRuleResult { row, falls, .. } in judged() {
         let Some(property) = row.falls else { continue };
         let is_violated = falls.iter().any(|fall| fall.event.is_some());
         assert_eq!(costs_only_availability(row.rule), !is_violated, "{}", row.name());
@@ -179,13 +182,13 @@ fn rule_table() -> String {
     format!("| rule off | what the rule says | violated |\n|---|---|---|\n{rows}")
 }
 
-fn rule_row(Judged { row, falls, .. }: &Judged) -> String {
+fn rule_row(BrokenRuleResult { row, falls, .. }: &BrokenRuleResult) -> String {
     let name = row.name();
     let statement = format!("{} ({})", row.rule.title(), row.rule.section());
     let Some(protected) = row.falls else {
         return format!("| `{name}` | {statement} | nothing: [harmless](#the-harmless-rule) |\n");
     };
-    let label = |Fall { property, .. }: &Fall| {
+    let label = |PropertyViolation { property, .. }: &PropertyViolation| {
         if *property == protected { format!("**{property}**") } else { property.to_string() }
     };
     // Without an event, it is a missed goal, which the checker does not report.
@@ -203,5 +206,5 @@ fn rule_row(Judged { row, falls, .. }: &Judged) -> String {
 fn pair_tables() -> String {
     let lines = include_str!("../../../docs/together.ndjson").lines();
     let facts: Vec<_> = lines.map(|line| serde_json::from_str(line).expect(line)).collect();
-    format!("#{}", together::document(&facts).replace("\n#", "\n##"))
+    format!("#{}", rule_pairs::document(&facts).replace("\n#", "\n##"))
 }

@@ -2,15 +2,16 @@
 
 use std::fs;
 use std::path::PathBuf;
-use wavetank::check::goal::Lookout;
-use wavetank::explore::{Grain, arrive, fresh, search, way};
+use wavetank::check::goal::GoalMonitor;
+use wavetank::explore::{Granularity, construct_run, new_manual_run, replay_to_state, search};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
 use wavetank::learn::lesson::{
-    LEVEL_MAX, Lesson, Opening, Quiz, Span, judge, judge_presented, parse, parse_presented, question, shorten,
+    GeneratedQuiz, InlineSpan, LEVEL_MAX, Lesson, StartBlock, judge, judge_presented, parse, parse_presented,
+    question, shorten,
 };
 use wavetank::raft::Rules;
-use wavetank::sim::notation::{self, Shorthand};
-use wavetank::timeline::{Run, Start};
+use wavetank::sim::notation::{self, ServerShorthand};
+use wavetank::timeline::{Run, StartState};
 
 /// The course: its parts, and their lessons in order.
 const COURSE: &[(&str, &[&str])] = &[
@@ -69,7 +70,7 @@ fn lesson(language: &str, name: &str) -> Lesson {
 }
 
 /// Returns the parts of a lesson that translations must share: commands, conditions and marks.
-fn bones(text: &str) -> Vec<&str> {
+fn language_independent_parts(text: &str) -> Vec<&str> {
     let mut inside = false;
     let mut bones = Vec::new();
     for line in text.lines().map(str::trim_end) {
@@ -131,8 +132,9 @@ fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
             continue;
         }
         let lesson = lesson("en", name);
-        let count =
-            |ways: fn(&wavetank::learn::lesson::Step) -> usize| lesson.steps.iter().map(ways).sum::<usize>();
+        let count = |ways: fn(&wavetank::learn::lesson::LessonStep) -> usize| {
+            lesson.steps.iter().map(ways).sum::<usize>()
+        };
         assert!(count(|step| step.solutions.len().saturating_sub(1)) >= 2, "{name}: other solutions");
         assert!(count(|step| step.wrong_ways.len()) >= 2, "{name}: wrong ways");
     }
@@ -145,17 +147,18 @@ fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
     let texts = files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
     let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
     for name in names() {
-        for Opening { setup, start, line, .. } in
+        for StartBlock { setup, start, line, .. } in
             lesson("en", name).steps.into_iter().filter_map(|step| step.opening)
         {
-            let Start::State(state) = &start else { continue };
+            let StartState::State(state) = &start else { continue };
             let states = notation::parse(state).unwrap();
-            let empty = fresh(setup.servers, Rules::ALL_ON).unwrap();
-            let constructed =
-                way(&states).map(|way| arrive(empty, &states, Grain::Gesture, &way, |_, _| {}).unwrap());
+            let empty = new_manual_run(setup.servers, Rules::ALL_ON).unwrap();
+            let constructed = construct_run(&states)
+                .map(|way| replay_to_state(empty, &states, Granularity::Gesture, &way, |_, _| {}).unwrap());
             let wanted = Run::from_start(&setup, start).unwrap().shorthand();
             let reaches = |run: &Run| {
-                *run.start() == Start::Empty && Run::replay(&run.recording()).unwrap().shorthand() == wanted
+                *run.start() == StartState::Empty
+                    && Run::replay(&run.recording()).unwrap().shorthand() == wanted
             };
             assert!(constructed.iter().chain(&written).any(reaches), "{name}:{line}: {wanted}");
         }
@@ -179,7 +182,7 @@ fn the_lesson_on_split_votes_quotes_the_measured_rates() {
             let start = format!("servers 4\nseed {seed}\noption election 150-{longest}ms\nwait 1s");
             let lesson = parse(&format!("# Split\nminutes: 1\n\nWait.\n\n```start\n{start}\n```\n")).unwrap();
             let run = lesson.opening(0).unwrap();
-            Lookout::new("leaderOf(1) = none".parse().unwrap()).look(&(run.world(), run.checker()))
+            GoalMonitor::new("leaderOf(1) = none".parse().unwrap()).observe(&(run.world(), run.checker()))
         };
         let count = (1..=200).filter(splits).count();
         let quotes = [format!(" {count} of 200 runs"), format!("200 次中有 {count} 次")];
@@ -194,7 +197,11 @@ fn the_lesson_on_split_votes_quotes_the_measured_rates() {
 fn a_translation_changes_the_words_and_nothing_else() {
     for language in LANGUAGES {
         for name in names() {
-            assert_eq!(bones(&text(language, name)), bones(&text("en", name)), "{language}/{name}");
+            assert_eq!(
+                language_independent_parts(&text(language, name)),
+                language_independent_parts(&text("en", name)),
+                "{language}/{name}"
+            );
             let version = |language| parse_presented(&text(language, name)).unwrap().1.version;
             assert_eq!(version(language), version("en"), "{language}/{name}");
         }
@@ -242,11 +249,14 @@ fn the_index_lists_every_lesson() {
 fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_gives() {
     let (mut asked, mut counted) = (0, 0);
     for seed in 0..180 {
-        let Some(Quiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else { continue };
+        let Some(GeneratedQuiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else {
+            continue;
+        };
         assert_eq!(flaws(&lesson), [""; 0], "{seed}");
         asked += 1;
         let step = &lesson.steps[0];
-        let (Some(Opening { start: Start::State(state), .. }), Some(asks)) = (&step.opening, &step.question)
+        let (Some(StartBlock { start: StartState::State(state), .. }), Some(asks)) =
+            (&step.opening, &step.question)
         else {
             panic!("{seed}: no state, or no question")
         };
@@ -259,14 +269,14 @@ fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_giv
         }
         // Who can win, by the paper alone: a majority of all servers has logs that are no better.
         let servers = notation::parse(state).unwrap();
-        let rank = |server: &Shorthand| (server.entries.last().copied(), server.entries.len());
+        let rank = |server: &ServerShorthand| (server.entries.last().copied(), server.entries.len());
         let up = || servers.iter().filter(|server| server.role.is_some());
-        let wins = |server: &&Shorthand| {
+        let wins = |server: &&ServerShorthand| {
             2 * up().filter(|voter| rank(voter) <= rank(server)).count() > servers.len()
         };
         let winners: Vec<String> = up().filter(wins).map(|server| server.server.to_string()).collect();
         let right = asks.right(&lesson.opening(0).unwrap()).unwrap();
-        let [Span::Plain(answer)] = asks.choices[right].text.as_slice() else {
+        let [InlineSpan::Plain(answer)] = asks.choices[right].text.as_slice() else {
             panic!("{seed}: an answer with marks")
         };
         let named: Vec<&str> = answer.split([',', ' ']).filter(|word| word.starts_with('S')).collect();
@@ -315,7 +325,7 @@ fn a_hint_from_the_search_agrees_with_the_shortest_solution() {
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.searchable) {
             let task = lesson.task(at).unwrap();
             let shortest = step.solutions.iter().filter_map(|solution| task.play(solution)).min();
-            let found = search(&lesson.quest_of(at).unwrap().1, |_| true).run;
+            let found = search(&lesson.solution_search_of(at).unwrap().1, |_| true).run;
             assert_eq!(found.map(|run| run.len() as u32), shortest, "{name}, step {}", at + 1);
             hints += 1;
         }
@@ -336,7 +346,7 @@ mod slow {
                 continue;
             }
             let found = if par.proven {
-                search(&lesson.quest().unwrap().1, |_| true).run.map(|run| run.len() as u32)
+                search(&lesson.solution_search().unwrap().1, |_| true).run.map(|run| run.len() as u32)
             } else {
                 let (task, step) =
                     (lesson.task(lesson.first_task()).unwrap(), &lesson.steps[lesson.first_task()]);

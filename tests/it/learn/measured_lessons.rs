@@ -1,11 +1,11 @@
 //! Lessons with experiments: what the checker says, the students' copy, and grades.
 
 use std::sync::Arc;
-use wavetank::learn::grade::{Assignment, Outcome};
+use wavetank::learn::grade::{AssignmentGrader, TaskOutcome};
 use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
-use wavetank::learn::record::{Progress, Work};
+use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
 use wavetank::sim::Setup;
-use wavetank::timeline::{Recording, Start};
+use wavetank::timeline::{Recording, StartState};
 
 /// A write takes four times the latency.
 const LESSON: &str = "# Latency
@@ -108,16 +108,16 @@ fn the_students_copy_has_the_experiment_and_no_answer() {
 #[test]
 fn grading_measures_the_students_number_again() {
     let (lesson, presentation) = parse_presented(LESSON).unwrap();
-    let assignment = Assignment::presented(lesson, presentation).unwrap();
+    let assignment = AssignmentGrader::presented(lesson, presentation).unwrap();
     let grade = |from| {
-        let run = Arc::new(Recording::new(Setup::new(3, 9), Start::Empty));
-        let works = vec![Work { step: 1, goals: vec![0], from, run }];
-        let progress = Progress { works, reached: vec![(1, 0)], ..Progress::default() };
+        let run = Arc::new(Recording::new(Setup::new(3, 9), StartState::Empty));
+        let works = vec![SubmittedSolution { step: 1, goals: vec![0], from, run }];
+        let progress = LessonProgress { works, reached: vec![(1, 0)], ..LessonProgress::default() };
         assert!(assignment.fits(&progress));
         assignment.grade(&progress).tasks.remove(0)
     };
-    assert_eq!([10, 11, 5].map(grade), [Outcome::Reached, Outcome::NotReached, Outcome::Reached]);
-    assert!(matches!(grade(0), Outcome::Broken { .. }));
+    assert_eq!([10, 11, 5].map(grade), [TaskOutcome::Reached, TaskOutcome::NotReached, TaskOutcome::Reached]);
+    assert!(matches!(grade(0), TaskOutcome::Broken { .. }));
 }
 
 #[test]

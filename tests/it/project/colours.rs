@@ -2,11 +2,11 @@
 //! contrast.
 
 /// A colour in linear RGB, each channel from 0 to 1.
-type Light = [f64; 3];
+type LinearRgb = [f64; 3];
 
 /// Matrices that simulate normal vision, and vision without red, green or blue cones (Machado, Oliveira and
 /// Fernandes 2009, severity 1.0).
-const EYES: [(&str, [Light; 3]); 4] = [
+const VISION_MATRICES: [(&str, [LinearRgb; 3]); 4] = [
     ("all cones", [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]]),
     (
         "no red cones",
@@ -23,22 +23,22 @@ const EYES: [(&str, [Light; 3]); 4] = [
 ];
 
 /// The minimum distance between two colours in Oklab, where 0.02 is just noticeable.
-const APART: f64 = 0.08;
+const DISTANCE_MIN: f64 = 0.08;
 /// The contrast that WCAG 2.2 asks of text (1.4.3).
-const READABLE: f64 = 4.5;
+const CONTRAST_MIN: f64 = 4.5;
 
 fn style() -> String {
     std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/static/styles/base.css")).unwrap()
 }
 
 /// The hexadecimal colour after a text.
-fn colour(style: &str, after: &str) -> Light {
+fn colour(style: &str, after: &str) -> LinearRgb {
     let at = style.find(after).unwrap_or_else(|| panic!("the style sheet has no `{after}`")) + after.len();
     light(&style[at..])
 }
 
 /// The hexadecimal colour at the start of a text.
-fn light(text: &str) -> Light {
+fn light(text: &str) -> LinearRgb {
     let hex = text.trim_start().trim_start_matches('#');
     [0, 2, 4].map(|n| {
         let part = f64::from(u8::from_str_radix(&hex[n..n + 2], 16).unwrap()) / 255.0;
@@ -59,7 +59,7 @@ fn value<'a>(style: &'a str, name: &str, theme: &str) -> &'a str {
 }
 
 /// The colour of a token in a theme.
-fn token(style: &str, name: &str, theme: &str) -> Light {
+fn token(style: &str, name: &str, theme: &str) -> LinearRgb {
     let value = value(style, name, theme);
     match value.strip_prefix("var(") {
         Some(alias) => token(style, alias.trim_end_matches(')'), theme),
@@ -67,12 +67,12 @@ fn token(style: &str, name: &str, theme: &str) -> Light {
     }
 }
 
-fn times(rows: &[Light; 3], light: Light) -> Light {
+fn times(rows: &[LinearRgb; 3], light: LinearRgb) -> LinearRgb {
     rows.each_ref().map(|row| row.iter().zip(light).map(|(a, b)| a * b).sum())
 }
 
 /// A colour in Oklab (Ottosson 2020).
-fn oklab(light: Light) -> Light {
+fn oklab(light: LinearRgb) -> LinearRgb {
     let cones = times(
         &[
             [0.4122214708, 0.5363325363, 0.0514459929],
@@ -91,11 +91,11 @@ fn oklab(light: Light) -> Light {
     )
 }
 
-fn apart(a: Light, b: Light) -> f64 {
+fn apart(a: LinearRgb, b: LinearRgb) -> f64 {
     a.iter().zip(b).map(|(a, b)| (a - b).powi(2)).sum::<f64>().sqrt()
 }
 
-fn contrast(a: Light, b: Light) -> f64 {
+fn contrast(a: LinearRgb, b: LinearRgb) -> f64 {
     let [a, b] = [a, b].map(|[red, green, blue]| 0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05);
     a.max(b) / a.min(b)
 }
@@ -103,12 +103,12 @@ fn contrast(a: Light, b: Light) -> f64 {
 #[test]
 fn twelve_terms_stay_apart_for_all_eyes() {
     let style = style();
-    let terms: Vec<Light> = (0..=12).map(|term| colour(&style, &format!("--t{term}:"))).collect();
-    for (eyes, sees) in &EYES {
-        let seen: Vec<Light> = terms.iter().map(|light| oklab(times(sees, *light))).collect();
+    let terms: Vec<LinearRgb> = (0..=12).map(|term| colour(&style, &format!("--t{term}:"))).collect();
+    for (eyes, sees) in &VISION_MATRICES {
+        let seen: Vec<LinearRgb> = terms.iter().map(|light| oklab(times(sees, *light))).collect();
         for (a, b) in (0..seen.len()).flat_map(|a| (0..a).map(move |b| (a, b))) {
             let distance = apart(seen[a], seen[b]);
-            assert!(distance >= APART, "terms {a} and {b}, {eyes}: {distance:.3}");
+            assert!(distance >= DISTANCE_MIN, "terms {a} and {b}, {eyes}: {distance:.3}");
         }
     }
 }
@@ -122,7 +122,7 @@ fn no_term_has_the_colour_of_a_button_or_a_fault() {
         let other = oklab(token(&style, name, theme));
         for term in 1..=12 {
             let distance = apart(oklab(colour(&style, &format!("--t{term}:"))), other);
-            assert!(distance >= APART, "term {term}, {name}, {theme}: {distance:.3}");
+            assert!(distance >= DISTANCE_MIN, "term {term}, {name}, {theme}: {distance:.3}");
         }
     }
 }
@@ -134,7 +134,7 @@ fn numbers_can_be_read_on_every_term() {
         let fill = colour(&style, &format!("--t{term}:"));
         let ink = colour(&style, &format!(".t{term} {{ --term: var(--t{term}); --on-term: "));
         let contrast = contrast(fill, ink);
-        assert!(contrast >= READABLE, "term {term}: {contrast:.2}");
+        assert!(contrast >= CONTRAST_MIN, "term {term}: {contrast:.2}");
     }
 }
 
@@ -147,7 +147,10 @@ fn the_twelve_neutral_steps_run_from_background_to_text() {
         assert!(contrasts.is_sorted_by(|a, b| a < b), "{theme}: {contrasts:?}");
         for (text, background) in (9..=12).flat_map(|text| (1..=5).map(move |background| (text, background)))
         {
-            assert!(contrast(step(text), step(background)) >= READABLE, "{theme}: {text} on {background}");
+            assert!(
+                contrast(step(text), step(background)) >= CONTRAST_MIN,
+                "{theme}: {text} on {background}"
+            );
         }
     }
 }
@@ -170,7 +173,7 @@ fn a_fault_is_readable_on_its_dim_twin_and_on_a_panel() {
             [("--fault", "--fault-dim"), ("--fault", "--panel"), ("--ink", "--fault-dim")]
         {
             let contrast = contrast(token(&style, text, theme), token(&style, background, theme));
-            assert!(contrast >= READABLE, "{text} on {background}, {theme}: {contrast:.2}");
+            assert!(contrast >= CONTRAST_MIN, "{text} on {background}, {theme}: {contrast:.2}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::check::Property;
-use wavetank::explain::{Scene, sentence};
+use wavetank::explain::{TraceContext, sentence};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Seed, Setup, chaos};
 use wavetank::timeline::Run;
@@ -69,14 +69,14 @@ fn compare(values: &[serde_json::Value], name: &str, tag: &str) -> usize {
 fn the_types_have_the_fields_of_every_claim() {
     let mut claims = Vec::new();
     for (seed, &rule) in (0..).zip(Rule::ALL) {
-        let (setup, actions) = chaos::plan_of_all(Seed(seed), 0, 3_000_000);
+        let (setup, actions) = chaos::plan_with_extensions(Seed(seed), 0, 3_000_000);
         let mut run = Run::new(&Setup { rules_off: Rules::without(&[rule]), ..setup }).unwrap();
         for (at_us, action) in actions {
             run.run_until(at_us);
             let _ = run.act(action);
         }
         for event in run.events() {
-            claims.extend(sentence(event, Scene::of(&run)).claims);
+            claims.extend(sentence(event, TraceContext::of(&run)).claims);
         }
     }
     let values: Vec<serde_json::Value> =

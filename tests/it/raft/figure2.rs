@@ -2,10 +2,10 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::s;
 use wavetank::raft::{
-    AppendOutcome, Backtracking, Body, ConflictHint, Index, Input, Options, Rule, Rules, Term, Timer,
+    AppendOutcome, Backtracking, ConflictHint, Index, Input, MessageBody, Options, Rule, Rules, Term, Timer,
 };
 
 /// Whether these effects reset the election timer.
@@ -22,14 +22,14 @@ fn sent(told: &[String]) -> Vec<&str> {
 
 #[test]
 fn what_is_committed_is_applied_in_order_by_whoever_learns_of_it() {
-    let mut follower = Bench::new(3, 1, 0, "11");
+    let mut follower = NodeHarness::new(3, 1, 0, "11");
     let told = follower.receive(2, 1, append((2, 1), "11", 3));
     assert!(told.contains(&"apply to 3".to_string()), "{told:?}");
     assert_eq!(follower.node.applied(), Index(3));
     let again = follower.receive(2, 1, append((2, 1), "11", 3));
     assert!(!again.iter().any(|effect| effect.starts_with("apply")), "nothing is applied twice: {again:?}");
 
-    let mut leader = Bench::leader(3, 2, "11");
+    let mut leader = NodeHarness::leader(3, 2, "11");
     leader.propose();
     leader.sync_all();
     let told = leader.receive(2, 2, success(2, 2, 1));
@@ -39,9 +39,9 @@ fn what_is_committed_is_applied_in_order_by_whoever_learns_of_it() {
 #[test]
 fn a_higher_term_in_any_message_makes_anyone_a_follower_of_that_term_without_a_vote() {
     let benches = [
-        ("follower", Bench::new(3, 4, 3, "14")),
-        ("candidate", Bench::candidate(3, 4, "12")),
-        ("leader", Bench::leader(3, 4, "12")),
+        ("follower", NodeHarness::new(3, 4, 3, "14")),
+        ("candidate", NodeHarness::candidate(3, 4, "12")),
+        ("leader", NodeHarness::leader(3, 4, "12")),
     ];
     let messages = [
         ("RequestVote", vote_request(1, 1)),
@@ -67,9 +67,9 @@ fn a_higher_term_in_any_message_makes_anyone_a_follower_of_that_term_without_a_v
 #[test]
 fn a_term_that_is_not_higher_changes_nobodys_term_or_vote() {
     for (before, mut bench) in [
-        ("F4 v3 12 c0", Bench::new(3, 4, 3, "12")),
-        ("C4 v1 12 c0", Bench::candidate(3, 4, "12")),
-        ("L4 v1 12 c0", Bench::leader(3, 4, "12")),
+        ("F4 v3 12 c0", NodeHarness::new(3, 4, 3, "12")),
+        ("C4 v1 12 c0", NodeHarness::candidate(3, 4, "12")),
+        ("L4 v1 12 c0", NodeHarness::leader(3, 4, "12")),
     ] {
         assert_eq!(bench.state(), before);
         for term in [0, 1, 3] {
@@ -91,13 +91,13 @@ fn a_term_that_is_not_higher_changes_nobodys_term_or_vote() {
 #[test]
 fn a_higher_term_is_adopted_before_the_message_is_handled() {
     // A vote in term 4 does not bind the server in term 5.
-    let mut bench = Bench::new(3, 4, 3, "1");
+    let mut bench = NodeHarness::new(3, 4, 3, "1");
     assert_eq!(
         bench.receive(2, 5, vote_request(1, 1)),
         ["election timer", "to S2 t5: yes 5 after write 1", "write 1: t5 v2",]
     );
     // A candidate of term 4 accepts the leader of term 5.
-    let mut bench = Bench::candidate(3, 4, "1");
+    let mut bench = NodeHarness::candidate(3, 4, "1");
     bench.receive(2, 5, append((1, 1), "5", 0));
     assert_eq!(bench.state(), "F5 v0 15 c0");
 }
@@ -106,10 +106,10 @@ fn a_higher_term_is_adopted_before_the_message_is_handled() {
 
 #[test]
 fn the_election_timer_restarts_exactly_where_figure_2_says() {
-    let follower = || Bench::new(5, 4, 0, "12");
-    let voted = || Bench::new(5, 4, 3, "12");
-    let candidate = || Bench::candidate(5, 4, "12");
-    let hears = |mut bench: Bench, term: u64, body: Body| bench.receive(2, term, body);
+    let follower = || NodeHarness::new(5, 4, 0, "12");
+    let voted = || NodeHarness::new(5, 4, 3, "12");
+    let candidate = || NodeHarness::candidate(5, 4, "12");
+    let hears = |mut bench: NodeHarness, term: u64, body: MessageBody| bench.receive(2, term, body);
     let table = [
         // A follower receives AppendEntries.
         ("entries of the current term", true, hears(follower(), 4, append((2, 2), "4", 0))),
@@ -141,7 +141,7 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
             bench.sync()
         }),
         ("it stands for election", true, follower().fire(Timer::Election)),
-        ("it begins to run", true, follower().told(Input::Started)),
+        ("it begins to run", true, follower().step_described(Input::Started)),
         // A candidate.
         ("a candidate stands again", true, candidate().fire(Timer::Election)),
         ("a candidate asks again", false, candidate().fire(Timer::Heartbeat)),
@@ -153,7 +153,7 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
         ("a candidate sees a higher term", false, hears(candidate(), 6, vote(4, false))),
         ("a candidate refuses in a higher term", false, hears(candidate(), 6, vote_request(1, 1))),
         ("a candidate grants in a higher term", true, hears(candidate(), 6, vote_request(9, 9))),
-        ("a candidate steps down", false, candidate().told(Input::SteppedDown)),
+        ("a candidate steps down", false, candidate().step_described(Input::SteppedDown)),
     ];
     for (what, expected, told) in table {
         assert_eq!(restarts(&told), expected, "{what}: {told:?}");
@@ -162,7 +162,7 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
 
 #[test]
 fn a_leader_has_no_election_timer_and_starts_one_when_it_ceases_to_lead() {
-    let mut bench = Bench::candidate(3, 4, "12");
+    let mut bench = NodeHarness::candidate(3, 4, "12");
     let told = bench.receive(2, 4, vote(4, true));
     assert!(told.contains(&"no election timer".into()) && !restarts(&told), "{told:?}");
     // An election timer that fires late has no effect.
@@ -171,7 +171,7 @@ fn a_leader_has_no_election_timer_and_starts_one_when_it_ceases_to_lead() {
         bench.clone().receive(2, 5, vote_request(1, 1)),
         bench.clone().receive(2, 5, appended(4, 2, 0, AppendOutcome::Stale)),
         bench.clone().receive(2, 5, append((2, 2), "", 0)),
-        bench.told(Input::SteppedDown),
+        bench.step_described(Input::SteppedDown),
     ] {
         assert!(restarts(&ends), "{ends:?}");
         assert!(ends.contains(&"no heartbeat timer".into()), "{ends:?}");
@@ -181,7 +181,7 @@ fn a_leader_has_no_election_timer_and_starts_one_when_it_ceases_to_lead() {
 #[test]
 fn election_timeouts_are_drawn_from_a_range_unless_the_rule_is_off() {
     let range = |rules| {
-        let mut bench = Bench::new(3, 0, 0, "");
+        let mut bench = NodeHarness::new(3, 0, 0, "");
         bench.rules = rules;
         match bench.step(Input::Started)[..] {
             [wavetank::raft::Effect::SetTimer(Timer::Election, range)] => (range.min_us, range.max_us),
@@ -196,7 +196,7 @@ fn election_timeouts_are_drawn_from_a_range_unless_the_rule_is_off() {
 
 #[test]
 fn a_candidate_begins_a_new_term_votes_for_itself_and_asks_everyone_once_both_are_on_disk() {
-    let mut bench = Bench::new(3, 4, 2, "1224");
+    let mut bench = NodeHarness::new(3, 4, 2, "1224");
     assert_eq!(
         bench.fire(Timer::Election),
         [
@@ -216,7 +216,7 @@ fn an_election_takes_a_majority_of_all_voters_for_one_to_nine_servers() {
     for row in rows("1|1\n2|2\n3|2\n4|3\n5|3\n6|4\n7|4\n8|5\n9|5") {
         let (servers, needed) = (number(row[0]) as u8, number(row[1]));
         for votes in 1..=u64::from(servers) {
-            let mut bench = Bench::candidate(servers, 1, "");
+            let mut bench = NodeHarness::candidate(servers, 1, "");
             for voter in 2..=votes {
                 bench.receive(voter as u8, 1, vote(1, true));
             }
@@ -227,13 +227,13 @@ fn an_election_takes_a_majority_of_all_voters_for_one_to_nine_servers() {
 
 #[test]
 fn a_candidate_counts_its_own_vote_only_once_it_is_on_disk() {
-    let mut alone = Bench::new(1, 0, 0, "");
+    let mut alone = NodeHarness::new(1, 0, 0, "");
     alone.fire(Timer::Election);
     assert_eq!(alone.state(), "C1 v1 - c0");
     alone.sync();
     assert_eq!(alone.state(), "L1 v1 - c0");
 
-    let mut bench = Bench::new(3, 0, 0, "");
+    let mut bench = NodeHarness::new(3, 0, 0, "");
     bench.fire(Timer::Election);
     bench.receive(2, 1, vote(1, true));
     assert_eq!(bench.state(), "C1 v1 - c0", "one vote on disk is no majority of three");
@@ -241,7 +241,7 @@ fn a_candidate_counts_its_own_vote_only_once_it_is_on_disk() {
     assert_eq!(bench.state(), "L1 v1 - c0");
 
     // The completion of an earlier write does not make this vote durable.
-    let mut bench = Bench::new(1, 0, 0, "");
+    let mut bench = NodeHarness::new(1, 0, 0, "");
     bench.fire(Timer::Election);
     bench.fire(Timer::Election);
     bench.sync();
@@ -252,7 +252,7 @@ fn a_candidate_counts_its_own_vote_only_once_it_is_on_disk() {
 
 #[test]
 fn a_vote_counts_once_a_refusal_never_and_a_voters_word_stands() {
-    let mut bench = Bench::candidate(5, 1, "");
+    let mut bench = NodeHarness::candidate(5, 1, "");
     for _ in 0..5 {
         bench.receive(2, 1, vote(1, true));
         bench.receive(3, 1, vote(1, false));
@@ -264,7 +264,7 @@ fn a_vote_counts_once_a_refusal_never_and_a_voters_word_stands() {
 
 #[test]
 fn a_candidate_steps_back_for_the_leader_of_its_own_term_and_its_vote_still_binds() {
-    let mut bench = Bench::candidate(3, 4, "12");
+    let mut bench = NodeHarness::candidate(3, 4, "12");
     bench.receive(2, 4, append((9, 4), "", 0));
     assert_eq!(bench.state(), "F4 v1 12 c0");
     assert_eq!(bench.node.leader(), Some(s(2)));
@@ -277,14 +277,14 @@ fn a_candidate_steps_back_for_the_leader_of_its_own_term_and_its_vote_still_bind
 
 #[test]
 fn a_candidate_does_not_step_back_for_a_leader_of_an_older_term() {
-    let mut bench = Bench::candidate(3, 4, "12");
+    let mut bench = NodeHarness::candidate(3, 4, "12");
     assert_eq!(bench.receive(2, 3, append((2, 2), "3", 0)), ["to S2 t4: stale 3"]);
     assert_eq!(bench.state(), "C4 v1 12 c0");
 }
 
 #[test]
 fn a_candidate_that_is_not_elected_starts_again_with_a_new_term() {
-    let mut bench = Bench::candidate(5, 1, "");
+    let mut bench = NodeHarness::candidate(5, 1, "");
     bench.receive(2, 1, vote(1, true));
     bench.fire(Timer::Election);
     assert_eq!(bench.state(), "C2 v1 - c0");
@@ -298,7 +298,7 @@ fn a_candidate_that_is_not_elected_starts_again_with_a_new_term() {
 
 #[test]
 fn a_candidate_repeats_its_request_to_those_who_have_not_answered() {
-    let mut bench = Bench::candidate(5, 1, "");
+    let mut bench = NodeHarness::candidate(5, 1, "");
     bench.receive(2, 1, vote(1, true));
     bench.receive(3, 1, vote(1, false));
     assert_eq!(
@@ -337,8 +337,8 @@ fn a_vote_is_given_by_term_then_by_vote_then_by_log() {
         let own: Vec<&str> = row[0].split_whitespace().collect();
         let (asked, last) = row[1].split_once(' ').unwrap();
         let (answer, state) = row[2].split_once(';').unwrap();
-        let (index, term) = place(last);
-        let mut bench = Bench::new(3, number(own[0]), number(own[1]) as u8, dash(own[2]));
+        let (index, term) = index_and_term(last);
+        let mut bench = NodeHarness::new(3, number(own[0]), number(own[1]) as u8, dash(own[2]));
         let told = bench.receive(2, number(asked), vote_request(term, index));
         let expected = format!("to S2 t{}: {answer} {asked}", bench.node.term());
         assert!(sent(&told)[0].starts_with(&expected), "{row:?}: {told:?}");
@@ -348,7 +348,7 @@ fn a_vote_is_given_by_term_then_by_vote_then_by_log() {
 
 #[test]
 fn a_grant_leaves_when_term_and_vote_are_on_disk_and_binds_from_the_start() {
-    let mut bench = Bench::new(3, 4, 0, "");
+    let mut bench = NodeHarness::new(3, 4, 0, "");
     assert_eq!(
         bench.receive(2, 4, vote_request(0, 0)),
         ["election timer", "to S2 t4: yes 4 after write 1", "write 1: t4 v2"]
@@ -360,7 +360,7 @@ fn a_grant_leaves_when_term_and_vote_are_on_disk_and_binds_from_the_start() {
     bench.sync();
     assert_eq!(bench.receive(2, 4, vote_request(0, 0)), ["election timer", "to S2 t4: yes 4"]);
     // Term and vote are one write, so no crash comes between them.
-    let mut bench = Bench::new(3, 4, 3, "");
+    let mut bench = NodeHarness::new(3, 4, 3, "");
     bench.receive(2, 5, vote_request(0, 0));
     assert_eq!(bench.queue.len(), 1);
     bench.crash();
@@ -400,8 +400,8 @@ fn append_entries_are_refused_where_term_or_log_do_not_fit_and_taken_over_where_
     ";
     for row in rows(table) {
         let request: Vec<&str> = row[1].split_whitespace().collect();
-        let mut bench = Bench::new(3, 4, 0, dash(row[0]));
-        let body = append(place(request[1]), dash(request[2]), 0);
+        let mut bench = NodeHarness::new(3, 4, 0, dash(row[0]));
+        let body = append(index_and_term(request[1]), dash(request[2]), 0);
         let told = bench.receive(2, number(request[0]), body);
         let expected = format!("to S2 t4: {}", row[2]);
         let sent = sent(&told);
@@ -435,8 +435,8 @@ fn commit_index_is_the_smaller_of_leader_commit_and_the_last_new_entry_and_never
     ";
     for row in rows(table) {
         let request: Vec<&str> = row[1].split_whitespace().collect();
-        let mut bench = Bench::new(3, 4, 0, row[0]);
-        bench.receive(2, 4, append(place(request[0]), dash(request[1]), number(request[2])));
+        let mut bench = NodeHarness::new(3, 4, 0, row[0]);
+        bench.receive(2, 4, append(index_and_term(request[0]), dash(request[1]), number(request[2])));
         assert_eq!(bench.node.commit().0, number(row[2]), "{row:?}");
         let commit = bench.node.commit();
         bench.receive(2, 4, append((0, 0), "", 0));
@@ -447,7 +447,7 @@ fn commit_index_is_the_smaller_of_leader_commit_and_the_last_new_entry_and_never
 
 #[test]
 fn a_success_promises_what_is_on_disk_a_heartbeats_too() {
-    let mut bench = Bench::new(3, 4, 0, "12");
+    let mut bench = NodeHarness::new(3, 4, 0, "12");
     assert_eq!(
         bench.receive(2, 4, append((2, 2), "44", 0)),
         ["election timer", "to S2 t4: stored 2+2 4 after write 1", "write 1: log 3:44"]
@@ -463,7 +463,7 @@ fn a_success_promises_what_is_on_disk_a_heartbeats_too() {
 
 #[test]
 fn a_truncation_is_on_disk_before_it_is_promised() {
-    let mut bench = Bench::new(3, 4, 0, "1222");
+    let mut bench = NodeHarness::new(3, 4, 0, "1222");
     assert_eq!(
         bench.receive(2, 4, append((1, 1), "4", 0)),
         ["election timer", "to S2 t4: stored 1+1 4 after write 1", "write 1: log 2:4"]
@@ -476,7 +476,7 @@ fn a_truncation_is_on_disk_before_it_is_promised() {
 #[test]
 fn an_entry_that_was_replaced_and_came_back_counts_only_when_its_last_write_has_ended() {
     // The leaders of terms 1 and 3 have an entry of term 1 at index 2, the one of term 2 its own.
-    let mut bench = Bench::new(3, 1, 0, "1");
+    let mut bench = NodeHarness::new(3, 1, 0, "1");
     assert_eq!(sent(&bench.receive(2, 1, append((1, 1), "1", 0))), ["to S2 t1: stored 1+1 1 after write 1"]);
     assert_eq!(sent(&bench.receive(3, 2, append((1, 1), "2", 0))), ["to S3 t2: stored 1+1 2 after write 2"]);
     bench.receive(2, 3, vote_request(1, 2));
@@ -493,7 +493,7 @@ fn an_entry_that_was_replaced_and_came_back_counts_only_when_its_last_write_has_
 
 #[test]
 fn a_write_that_ends_late_does_not_vouch_for_the_entries_that_took_its_place() {
-    let mut bench = Bench::new(3, 1, 0, "1");
+    let mut bench = NodeHarness::new(3, 1, 0, "1");
     bench.receive(2, 1, append((1, 1), "11", 0));
     bench.receive(3, 2, append((1, 1), "22", 0));
     bench.sync();
@@ -515,11 +515,11 @@ fn a_follower_names_where_the_logs_part_when_hints_are_on() {
         -       | 3.1  | look at 1.-
     ";
     for row in rows(table) {
-        let mut bench = Bench::with(hints, 3, 9, 0, dash(row[0]));
-        let told = bench.receive(2, 9, append(place(row[1]), "", 0));
+        let mut bench = NodeHarness::with(hints, 3, 9, 0, dash(row[0]));
+        let told = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
         assert!(sent(&told)[0].ends_with(row[2]), "{row:?}: {told:?}");
-        let mut bench = Bench::new(3, 9, 0, dash(row[0]));
-        let told = bench.receive(2, 9, append(place(row[1]), "", 0));
+        let mut bench = NodeHarness::new(3, 9, 0, dash(row[0]));
+        let told = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
         assert!(!sent(&told)[0].contains("look"), "hints are off: {told:?}");
     }
 }
@@ -528,7 +528,7 @@ fn a_follower_names_where_the_logs_part_when_hints_are_on() {
 
 #[test]
 fn a_leader_says_so_at_once_to_everyone_and_then_again_and_again() {
-    let mut bench = Bench::candidate(3, 4, "12");
+    let mut bench = NodeHarness::candidate(3, 4, "12");
     assert_eq!(
         bench.receive(2, 4, vote(4, true)),
         ["no election timer", "heartbeat timer", "to S2 t4: append 2.2 - c0", "to S3 t4: append 2.2 - c0"]
@@ -542,7 +542,7 @@ fn a_leader_says_so_at_once_to_everyone_and_then_again_and_again() {
 
 #[test]
 fn a_leader_may_begin_its_term_with_an_entry_that_does_nothing() {
-    let mut bench = Bench::with(Options { noop: true, ..options() }, 3, 3, 0, "12");
+    let mut bench = NodeHarness::with(Options { noop: true, ..options() }, 3, 3, 0, "12");
     bench.fire(Timer::Election);
     bench.sync_all();
     let told = bench.receive(2, 4, vote(4, true));
@@ -552,7 +552,7 @@ fn a_leader_may_begin_its_term_with_an_entry_that_does_nothing() {
 
 #[test]
 fn a_command_is_appended_first_and_nobody_is_told_that_it_is_done_before_it_is_applied() {
-    let mut bench = Bench::leader(3, 4, "12");
+    let mut bench = NodeHarness::leader(3, 4, "12");
     let told = bench.propose();
     assert_eq!(told[0], "accepted 3 t4");
     assert_eq!(sent(&told), ["to S2 t4: append 2.2 4 c0", "to S3 t4: append 2.2 4 c0"]);
@@ -566,20 +566,20 @@ fn a_command_is_appended_first_and_nobody_is_told_that_it_is_done_before_it_is_a
 
 #[test]
 fn whoever_does_not_lead_says_who_does() {
-    let mut bench = Bench::new(3, 4, 0, "12");
+    let mut bench = NodeHarness::new(3, 4, 0, "12");
     assert_eq!(bench.propose(), ["ask someone else"]);
     bench.receive(2, 4, append((2, 2), "", 0));
     assert_eq!(bench.propose(), ["ask S2"]);
     bench.receive(3, 5, vote_request(1, 1));
     assert_eq!(bench.propose(), ["ask someone else"], "a new term, and its leader is not known");
-    assert_eq!(Bench::candidate(3, 4, "12").propose(), ["ask someone else"]);
+    assert_eq!(NodeHarness::candidate(3, 4, "12").propose(), ["ask someone else"]);
     assert_eq!(bench.log(), "12");
 }
 
 #[test]
 fn a_leader_sends_everything_from_next_index_on_as_far_as_one_message_goes() {
     let options = Options { max_entries: 2, ..options() };
-    let mut bench = Bench::leader_with(options, 3, 4, "1123");
+    let mut bench = NodeHarness::leader_with(options, 3, 4, "1123");
     bench.receive(2, 4, mismatch(4, 4, 0));
     assert_eq!(bench.progress(2), (4, 0));
     bench.receive(2, 4, mismatch(4, 3, 1));
@@ -592,7 +592,7 @@ fn a_leader_sends_everything_from_next_index_on_as_far_as_one_message_goes() {
 
 #[test]
 fn a_success_raises_next_and_match_to_what_that_request_carried_and_never_lowers_them() {
-    let mut bench = Bench::leader(3, 4, "123");
+    let mut bench = NodeHarness::leader(3, 4, "123");
     bench.propose();
     bench.propose();
     bench.sync_all();
@@ -616,7 +616,7 @@ fn a_success_raises_next_and_match_to_what_that_request_carried_and_never_lowers
 
 #[test]
 fn a_refusal_backs_off_by_one_and_only_the_answer_to_the_last_attempt_counts() {
-    let mut bench = Bench::leader(3, 4, "1123");
+    let mut bench = NodeHarness::leader(3, 4, "1123");
     let told = bench.receive(2, 4, mismatch(4, 4, 0));
     assert_eq!(sent(&told), ["to S2 t4: append 3.2 3 c0"]);
     assert_eq!(bench.progress(2), (4, 0));
@@ -635,7 +635,7 @@ fn a_refusal_backs_off_by_one_and_only_the_answer_to_the_last_attempt_counts() {
 
 #[test]
 fn a_refusal_for_the_term_says_nothing_about_the_log() {
-    let mut bench = Bench::leader(3, 4, "1123");
+    let mut bench = NodeHarness::leader(3, 4, "1123");
     bench.receive(2, 4, appended(4, 4, 0, AppendOutcome::Stale));
     assert_eq!(bench.progress(2), (5, 0));
     assert_eq!(bench.state(), "L4 v1 1123 c0");
@@ -662,7 +662,7 @@ fn with_a_hint_the_leader_jumps_to_the_end_of_that_term_or_over_it() {
         let (index, term) = row[2].split_once('.').unwrap();
         let term = (term != "-").then(|| Term(number(term)));
         let hint = Some(ConflictHint { term, index: Index(number(index)) });
-        let mut bench = Bench::leader_with(hints, 3, 9, row[0]);
+        let mut bench = NodeHarness::leader_with(hints, 3, 9, row[0]);
         bench.receive(2, 9, appended(9, number(row[1]), 0, AppendOutcome::Mismatch { hint }));
         assert_eq!(bench.progress(2), (number(row[3]), 0), "{row:?}");
     }
@@ -674,7 +674,7 @@ fn a_leader_commits_what_a_majority_has_stored_for_one_to_nine_servers() {
     for row in rows("1|1\n2|2\n3|2\n4|3\n5|3\n6|4\n7|4\n8|5\n9|5") {
         let (servers, needed) = (number(row[0]) as u8, number(row[1]));
         for copies in 1..=u64::from(servers) {
-            let mut bench = Bench::leader(servers, 2, "1");
+            let mut bench = NodeHarness::leader(servers, 2, "1");
             bench.propose();
             bench.sync_all();
             for follower in 2..=copies {
@@ -688,13 +688,13 @@ fn a_leader_commits_what_a_majority_has_stored_for_one_to_nine_servers() {
 
 #[test]
 fn a_leader_counts_itself_only_for_what_is_on_its_disk() {
-    let mut alone = Bench::leader(1, 1, "");
+    let mut alone = NodeHarness::leader(1, 1, "");
     alone.propose();
     assert_eq!(alone.state(), "L1 v1 1 c0");
     let told = alone.sync();
     assert_eq!(told, ["apply to 1"]);
 
-    let mut bench = Bench::leader(3, 1, "");
+    let mut bench = NodeHarness::leader(3, 1, "");
     bench.propose();
     bench.receive(2, 1, success(1, 0, 1));
     assert_eq!(bench.node.commit(), Index(0), "one copy on disk is no majority of three");
@@ -707,7 +707,7 @@ fn a_leader_counts_itself_only_for_what_is_on_its_disk() {
 
 #[test]
 fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
-    let mut bench = Bench::leader(3, 4, "12");
+    let mut bench = NodeHarness::leader(3, 4, "12");
     bench.receive(2, 4, success(4, 2, 0));
     bench.receive(3, 4, success(4, 2, 0));
     assert_eq!(bench.node.commit(), Index(0), "all three have both entries, of older terms");
@@ -720,7 +720,7 @@ fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
 
 #[test]
 fn a_leader_never_changes_what_stands_in_its_log() {
-    let mut bench = Bench::leader(3, 4, "123");
+    let mut bench = NodeHarness::leader(3, 4, "123");
     let told = bench.receive(2, 4, append((1, 1), "4", 3));
     assert_eq!((told, bench.state().as_str()), (vec![], "L4 v1 123 c0"));
 }
@@ -729,7 +729,7 @@ fn a_leader_never_changes_what_stands_in_its_log() {
 
 #[test]
 fn a_reply_bears_the_senders_term_and_echoes_the_requests() {
-    let mut bench = Bench::new(3, 4, 0, "12");
+    let mut bench = NodeHarness::new(3, 4, 0, "12");
     assert_eq!(sent(&bench.receive(2, 3, vote_request(9, 9))), ["to S2 t4: no 3"]);
     assert_eq!(sent(&bench.receive(2, 2, append((0, 0), "", 0))), ["to S2 t4: stale 2"]);
     let told = bench.receive(2, 6, vote_request(9, 9));
@@ -739,12 +739,12 @@ fn a_reply_bears_the_senders_term_and_echoes_the_requests() {
 #[test]
 fn a_reply_to_a_request_of_an_older_term_is_dropped() {
     // A vote of term 3 elects nobody in term 4.
-    let mut bench = Bench::candidate(3, 4, "");
+    let mut bench = NodeHarness::candidate(3, 4, "");
     bench.receive(2, 4, vote(3, true));
     bench.receive(3, 3, vote(3, true));
     assert_eq!(bench.state(), "C4 v1 - c0");
     // An acknowledgement from term 3 does not count for the leader of term 4.
-    let mut bench = Bench::leader(3, 4, "12");
+    let mut bench = NodeHarness::leader(3, 4, "12");
     for late in [success(3, 1, 1), mismatch(3, 2, 0)] {
         assert_eq!(bench.receive(2, 4, late), [] as [String; 0]);
         assert_eq!(bench.progress(2), (3, 0));
@@ -759,10 +759,10 @@ fn a_reply_to_a_request_of_an_older_term_is_dropped() {
 #[test]
 fn whoever_asks_is_answered_and_only_voters_are_counted() {
     // S7 is not a member of this three-server cluster.
-    let mut bench = Bench::new(3, 4, 0, "12");
+    let mut bench = NodeHarness::new(3, 4, 0, "12");
     let told = bench.receive(7, 4, vote_request(2, 2));
     assert_eq!(sent(&told), ["to S7 t4: yes 4 after write 1"]);
-    let mut bench = Bench::candidate(3, 4, "12");
+    let mut bench = NodeHarness::candidate(3, 4, "12");
     for stranger in [5, 6, 7, 8] {
         bench.receive(stranger, 4, vote(4, true));
     }
@@ -773,7 +773,7 @@ fn whoever_asks_is_answered_and_only_voters_are_counted() {
 
 #[test]
 fn term_vote_and_log_survive_a_crash_and_what_is_volatile_starts_anew() {
-    let mut bench = Bench::new(3, 4, 0, "12");
+    let mut bench = NodeHarness::new(3, 4, 0, "12");
     bench.receive(2, 5, append((2, 2), "55", 4));
     bench.receive(3, 6, vote_request(9, 9));
     bench.sync_all();

@@ -3,39 +3,39 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
 use wavetank::check::Property;
-use wavetank::kv::{Op, Output};
-use wavetank::raft::{Body, Index, Options, ReadId, ReadMode, Rule, Term, Timer};
-use wavetank::sim::{Action, Endpoint, Outcome, Setup, What};
+use wavetank::kv::{KvOutput, Op};
+use wavetank::raft::{Index, MessageBody, Options, ReadId, ReadMode, Rule, Term, Timer};
+use wavetank::sim::{Action, Endpoint, EventKind, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 /// Three servers, the first of which leads.
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
 
 /// S1 follows S2 in term 2, with two entries of which one is committed.
-fn follower() -> Bench {
-    let mut bench = Bench::new(3, 2, 2, "22");
+fn follower() -> NodeHarness {
+    let mut bench = NodeHarness::new(3, 2, 2, "22");
     bench.receive(2, 2, append((2, 2), "", 1));
     bench
 }
 
 /// S1 leads term 2 of three, and has committed an entry of its own.
-fn leader() -> Bench {
-    let mut bench = Bench::leader_with(Options { noop: true, ..options() }, 3, 2, "");
+fn leader() -> NodeHarness {
+    let mut bench = NodeHarness::leader_with(Options { noop: true, ..options() }, 3, 2, "");
     bench.receive(2, 2, success(2, 0, 1));
     bench.sync_all();
     assert_eq!(bench.node.commit(), Index(1));
     bench
 }
 
-fn asks(read: u64) -> Body {
-    Body::ReadIndex { read: ReadId(read) }
+fn asks(read: u64) -> MessageBody {
+    MessageBody::ReadIndex { read: ReadId(read) }
 }
 
-fn told(asked: u64, read: u64, index: Option<u64>) -> Body {
-    Body::ReadIndexReply { asked: Term(asked), read: ReadId(read), index: index.map(Index) }
+fn told(asked: u64, read: u64, index: Option<u64>) -> MessageBody {
+    MessageBody::ReadIndexReply { asked: Term(asked), read: ReadId(read), index: index.map(Index) }
 }
 
 // The follower.
@@ -59,7 +59,7 @@ fn a_follower_that_is_far_enough_answers_at_once() {
 
 #[test]
 fn who_knows_no_leader_turns_the_client_away() {
-    let mut bench = Bench::new(3, 2, 2, "22");
+    let mut bench = NodeHarness::new(3, 2, 2, "22");
     assert_eq!(bench.read(7, ReadMode::Follower), ["read 7: ask someone else"]);
     bench.fire(Timer::Election);
     assert_eq!(bench.read(8, ReadMode::Follower), ["read 8: ask someone else"], "as a candidate too");
@@ -137,7 +137,7 @@ fn a_leader_keeps_apart_what_clients_and_followers_ask_by_the_same_number() {
 
 #[test]
 fn a_leader_without_a_committed_entry_of_its_term_lets_the_follower_wait() {
-    let mut bench = Bench::leader(3, 2, "1");
+    let mut bench = NodeHarness::leader(3, 2, "1");
     assert_eq!(sent(&bench.receive(2, 2, asks(7))), [""; 0]);
     bench.propose();
     bench.sync_all();
@@ -170,7 +170,7 @@ fn put(run: &mut Run, value: &str) {
 fn value(run: &mut Run) -> Option<String> {
     until(run, 2000, "it is read", |run| run.world().clients()[0].call.is_none());
     match &run.world().clients()[0].finished.back().expect("it is over").outcome {
-        Outcome::Done(Output::Value(value)) => value.clone(),
+        RequestOutcome::Done(KvOutput::Value(value)) => value.clone(),
         other => panic!("{other:?}"),
     }
 }
@@ -178,7 +178,9 @@ fn value(run: &mut Run) -> Option<String> {
 /// Returns the server that last replied to client C1.
 fn answered_by(run: &Run) -> Endpoint {
     let answer = run.events().iter().rev().find_map(|event| match &event.what {
-        What::Delivered { message, .. } if matches!(message.to, Endpoint::Client(_)) => Some(message.from),
+        EventKind::Delivered { message, .. } if matches!(message.to, Endpoint::Client(_)) => {
+            Some(message.from)
+        }
         _ => None,
     });
     answer.expect("there was an answer")

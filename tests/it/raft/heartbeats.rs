@@ -5,8 +5,8 @@ use crate::common;
 use common::*;
 use serde_json::json;
 use wavetank::check::Property;
-use wavetank::raft::{Body, Index, Mode, Rule, Rules, TimerRange};
-use wavetank::sim::{Action, Options, PacketName, Refusal, Setup};
+use wavetank::raft::{Index, MessageBody, ReplicationMode, Rule, Rules, TimerRange};
+use wavetank::sim::{Action, ActionRefusal, PacketName, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 /// S2 differs from S1 in the second entry, which S1 has committed.
@@ -17,7 +17,7 @@ fn send(from: u8, to: u8, empty: bool) -> Action {
 }
 
 fn by_hand(start: &str) -> Run {
-    still(&Setup::new(3, 1), start)
+    manual_state(&Setup::new(3, 1), start)
 }
 
 /// matchIndex and nextIndex that S1 has for that follower.
@@ -28,13 +28,13 @@ fn progress(run: &Run, follower: u8) -> (u64, u64) {
 
 /// Returns prevLogIndex, the number of entries and leaderCommit of each request in flight.
 fn requests(run: &Run, from: u8, to: u8) -> Vec<(u64, usize, u64)> {
-    let said = |body: &Body| match body {
-        Body::AppendEntries { prev_index, entries, leader_commit, .. } => {
+    let said = |body: &MessageBody| match body {
+        MessageBody::AppendEntries { prev_index, entries, leader_commit, .. } => {
             (prev_index.0, entries.len(), leader_commit.0)
         }
         other => panic!("{other:?}"),
     };
-    on_way(run, from, to).iter().map(|(_, message)| said(&message.body)).collect()
+    in_flight_between(run, from, to).iter().map(|(_, message)| said(&message.body)).collect()
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn it_raises_matchindex_to_the_entry_before_and_brings_none() {
     assert_eq!(progress(&run, 2), (0, 2));
     act(&mut run, send(1, 2, true));
     assert_eq!(requests(&run, 1, 2), [(1, 0, 1)]);
-    ask_by_hand(&mut run, 1, 2);
+    deliver_round_trip(&mut run, 1, 2);
     assert_eq!(progress(&run, 2), (1, 2));
     assert_eq!((log(&run, 2).as_str(), commit(&run, 2), commit(&run, 1)), ("1", 1, 1));
     // A normal AppendEntries would carry the entry.
@@ -69,7 +69,7 @@ fn it_is_refused_where_the_entry_before_is_another() {
 #[test]
 fn without_the_bound_of_the_last_new_entry_it_commits_what_is_not_the_leaders() {
     let setup = without(&Setup::new(3, 1), &[Rule::CommitUpToLastNew]);
-    let mut run = still(&setup, PARTED);
+    let mut run = manual_state(&setup, PARTED);
     heartbeat(&mut run, 1, 2);
     drop_all(&mut run, |_| true);
     // A request with entries replaces S2's conflicting one, and no property is violated.
@@ -86,33 +86,33 @@ fn it_is_held_and_released_as_any_request_and_says_what_it_said_when_it_was_sent
     let mut run = state("S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1");
     wait(&mut run, 120);
     act(&mut run, send(1, 2, true));
-    let (message, _) = on_way(&run, 1, 2).pop().expect("it is on its way");
+    let (message, _) = in_flight_between(&run, 1, 2).pop().expect("it is on its way");
     act(&mut run, Action::Hold { message });
     propose(&mut run, 1, "a");
     wait(&mut run, 200);
     assert_eq!((commit(&run, 2), requests(&run, 1, 2)[0]), (2, (1, 0, 1)));
     act(&mut run, Action::Release { message });
     wait(&mut run, 60);
-    assert!(on_way(&run, 1, 2).iter().all(|(name, _): &(PacketName, _)| *name != message));
+    assert!(in_flight_between(&run, 1, 2).iter().all(|(name, _): &(PacketName, _)| *name != message));
     assert_eq!((commit(&run, 2), log(&run, 2).as_str(), broken(&run)), (2, "11", vec![]));
 }
 
 #[test]
 fn nothing_counts_as_sent() {
     for window in [0, 8] {
-        let setup = Setup { options: Options { window, ..Options::default() }, ..Setup::new(3, 1) };
-        let mut run = still(&setup, "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
+        let setup = Setup { options: SimOptions { window, ..SimOptions::default() }, ..Setup::new(3, 1) };
+        let mut run = manual_state(&setup, "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
         let before = server(&run, 1).node.clone();
         act(&mut run, send(1, 2, true));
         act(&mut run, send(1, 2, false));
         assert!(server(&run, 1).node == before, "{window}");
-        assert_eq!(on_way(&run, 1, 2).len(), 2);
+        assert_eq!(in_flight_between(&run, 1, 2).len(), 2);
     }
 }
 
 #[test]
 fn it_leaves_while_the_entries_that_it_does_not_carry_are_written() {
-    let options = Options { write_before_send: true, ..Options::default() };
+    let options = SimOptions { write_before_send: true, ..SimOptions::default() };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
     wait(&mut run, 120);
     let fsync = Some(TimerRange { min_us: 100_000, max_us: 100_000 });
@@ -134,7 +134,7 @@ fn whoever_has_none_refuses_in_a_sentence() {
     assert_eq!(why(&run, 2, 1), "S2 is not a leader, and only a leader sends heartbeats");
     assert_eq!(why(&run, 3, 1), "S3 is not a leader, and only a leader sends heartbeats");
     assert!(run.world().check(&send(2, 1, false)).is_ok(), "a candidate asks for votes");
-    let itself = Refusal::NothingToSend { server: s(1), peer: s(1) };
+    let itself = ActionRefusal::NothingToSend { server: s(1), peer: s(1) };
     assert_eq!(run.world().check(&send(1, 1, true)), Err(itself));
     act(&mut run, Action::Snapshot { server: s(1) });
     settle(&mut run);
@@ -145,11 +145,11 @@ fn whoever_has_none_refuses_in_a_sentence() {
         "S1 no longer has the entry before S2's nextIndex; it sends S2 a snapshot instead"
     );
     act(&mut run, send(1, 2, false));
-    let (_, piece) = &on_way(&run, 1, 2)[0];
-    assert!(matches!(piece.body, Body::InstallSnapshot { .. }));
+    let (_, piece) = &in_flight_between(&run, 1, 2)[0];
+    assert!(matches!(piece.body, MessageBody::InstallSnapshot { .. }));
     assert!(matches!(
         server(&run, 1).node.progress(s(2)).unwrap().mode,
-        Mode::Probe { .. } | Mode::Replicate
+        ReplicationMode::Probe { .. } | ReplicationMode::Replicate
     ));
     act(&mut run, Action::Pause { server: s(1) });
     assert_eq!(why(&run, 1, 3), "S1 is paused; resume it first");

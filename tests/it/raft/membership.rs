@@ -3,13 +3,13 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
-use wavetank::kv::Output;
+use wavetank::kv::KvOutput;
 use wavetank::raft::{
-    Backtracking, Change, Configuration, Index, Options, RoleName, ServerSet, Timer, TimerRange,
+    Backtracking, ConfigChange, Configuration, Index, Options, RoleName, ServerSet, Timer, TimerRange,
 };
-use wavetank::sim::{Action, Link, Outcome, Refusal, Setup};
+use wavetank::sim::{Action, ActionRefusal, LinkOptions, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 fn noop() -> Options {
@@ -28,13 +28,13 @@ fn with_learners(voters: &str, learners: &str) -> Configuration {
     Configuration { learners: set(learners), ..of(voters) }
 }
 
-fn to_joint(voters: &str, manual: bool) -> Change {
-    Change::Joint { voters: set(voters), learners: ServerSet::EMPTY, manual }
+fn to_joint(voters: &str, manual: bool) -> ConfigChange {
+    ConfigChange::Joint { voters: set(voters), learners: ServerSet::EMPTY, manual }
 }
 
 /// S1, the leader of term 2 of these servers. Its no-op, entry 1, is committed.
-fn settled_with(options: Options, configuration: Configuration) -> Bench {
-    let mut bench = Bench::of(options, configuration, 1, "").elected();
+fn settled_with(options: Options, configuration: Configuration) -> NodeHarness {
+    let mut bench = NodeHarness::of(options, configuration, 1, "").elected();
     for peer in configuration.all_voters().iter().filter(|peer| *peer != s(1)) {
         bench.receive(peer.number(), 2, success(2, 0, 1));
     }
@@ -42,12 +42,12 @@ fn settled_with(options: Options, configuration: Configuration) -> Bench {
     bench
 }
 
-fn settled(voters: &str) -> Bench {
+fn settled(voters: &str) -> NodeHarness {
     settled_with(noop(), of(voters))
 }
 
 /// Delivers a follower's acknowledgement up to index `upto`, completes all writes, and returns the effects.
-fn stored(bench: &mut Bench, from: u8, upto: u64) -> Vec<String> {
+fn stored(bench: &mut NodeHarness, from: u8, upto: u64) -> Vec<String> {
     let mut told = bench.sync_all();
     told.extend(bench.receive(from, 2, success(2, 0, upto)));
     told.extend(bench.sync_all());
@@ -64,7 +64,7 @@ fn receivers(told: &[String]) -> String {
 #[test]
 fn a_leader_goes_by_a_new_configuration_as_soon_as_it_has_appended_it() {
     let mut bench = settled("123");
-    let told = bench.change(Change::Add(s(4)));
+    let told = bench.change(ConfigChange::Add(s(4)));
     assert!(has(&told, "accepted 2 t2"), "{told:?}");
     assert_eq!((receivers(&told).as_str(), *bench.node.configuration()), ("234", of("1234")));
     assert_eq!(bench.node.commit(), Index(1), "it is not committed");
@@ -74,7 +74,7 @@ fn a_leader_goes_by_a_new_configuration_as_soon_as_it_has_appended_it() {
 
 #[test]
 fn a_follower_goes_by_it_as_soon_as_it_has_appended_it() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("12345")));
     assert_eq!((*bench.node.configuration(), bench.node.commit()), (of("12345"), Index(0)));
     let told = bench.fire(Timer::Election);
@@ -88,7 +88,7 @@ fn a_follower_goes_by_it_as_soon_as_it_has_appended_it() {
 
 #[test]
 fn a_configuration_that_is_cut_off_gives_way_to_the_one_before() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("1234")));
     bench.receive(2, 2, append_configuration((2, 2), 2, of("12345")));
     assert_eq!(*bench.node.configuration(), of("12345"));
@@ -104,8 +104,8 @@ fn a_configuration_that_is_cut_off_gives_way_to_the_one_before() {
 
 #[test]
 fn without_one_in_the_log_the_configuration_is_the_snapshots() {
-    let mut bench = Bench::new(3, 2, 0, "22");
-    bench.receive(2, 2, piece((5, 2), of("1245"), 0..4, true));
+    let mut bench = NodeHarness::new(3, 2, 0, "22");
+    bench.receive(2, 2, snapshot_chunk((5, 2), of("1245"), 0..4, true));
     bench.receive(2, 2, append_configuration((5, 2), 2, of("12456")));
     assert_eq!(*bench.node.configuration(), of("12456"));
     bench.receive(4, 3, append((5, 2), "3", 0));
@@ -117,7 +117,7 @@ fn without_one_in_the_log_the_configuration_is_the_snapshots() {
 
 #[test]
 fn a_restarted_server_goes_by_the_last_configuration_in_its_log() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("1234")));
     let unsynced = bench.clone();
     bench.sync_all();
@@ -132,57 +132,62 @@ fn a_restarted_server_goes_by_the_last_configuration_in_its_log() {
 #[test]
 fn one_change_at_a_time() {
     let mut bench = settled("123");
-    bench.change(Change::Add(s(4)));
-    for change in [Change::Add(s(5)), Change::Remove(s(4)), Change::Learner(s(2)), to_joint("45", false)] {
+    bench.change(ConfigChange::Add(s(4)));
+    for change in [
+        ConfigChange::Add(s(5)),
+        ConfigChange::Remove(s(4)),
+        ConfigChange::Learner(s(2)),
+        to_joint("45", false),
+    ] {
         let told = bench.change(change);
         assert_eq!(told, ["refused: the configuration change at index 2 is not committed yet"]);
     }
     stored(&mut bench, 2, 2);
     stored(&mut bench, 4, 2);
     assert_eq!(bench.node.commit(), Index(2));
-    assert!(has(&bench.change(Change::Add(s(5))), "accepted 3 t2"));
+    assert!(has(&bench.change(ConfigChange::Add(s(5))), "accepted 3 t2"));
     assert_eq!(*bench.node.configuration(), of("12345"));
 }
 
 #[test]
 fn no_change_begins_before_the_leader_has_committed_an_entry_of_its_own_term() {
-    let mut bench = Bench::of(noop(), of("123"), 1, "1").elected();
+    let mut bench = NodeHarness::of(noop(), of("123"), 1, "1").elected();
     let too_early = "refused: it has not committed an entry of its own term yet \
                      (with the option ‘noop’, a new leader appends one at once)";
-    assert_eq!(bench.change(Change::Remove(s(3))), [too_early]);
+    assert_eq!(bench.change(ConfigChange::Remove(s(3))), [too_early]);
     bench.receive(2, 2, success(2, 0, 1));
-    assert_eq!(bench.change(Change::Remove(s(3))), [too_early], "entry 1 is of the term before");
+    assert_eq!(bench.change(ConfigChange::Remove(s(3))), [too_early], "entry 1 is of the term before");
     bench.receive(2, 2, success(2, 0, 2));
-    assert!(has(&bench.change(Change::Remove(s(3))), "accepted 3 t2"));
+    assert!(has(&bench.change(ConfigChange::Remove(s(3))), "accepted 3 t2"));
 }
 
 #[test]
 fn a_change_that_makes_no_sense_is_refused_and_changes_nothing() {
     let mut bench = settled("123");
     for (change, why) in [
-        (Change::Add(s(2)), "that would not change the configuration"),
-        (Change::Remove(s(7)), "that would not change the configuration"),
-        (Change::Leave, "the cluster is not in a joint configuration"),
+        (ConfigChange::Add(s(2)), "that would not change the configuration"),
+        (ConfigChange::Remove(s(7)), "that would not change the configuration"),
+        (ConfigChange::Leave, "the cluster is not in a joint configuration"),
         (to_joint("", false), "no voter would be left"),
         (to_joint("123", true), "that would not change the configuration"),
         (
-            Change::Joint { voters: set("12"), learners: set("23"), manual: false },
+            ConfigChange::Joint { voters: set("12"), learners: set("23"), manual: false },
             "a server cannot be both a voter and a non-voting member",
         ),
     ] {
         assert_eq!(bench.change(change), [format!("refused: {why}")], "{change}");
     }
     assert_eq!(bench.state(), "L2 v1 2 c1");
-    assert_eq!(settled("1").change(Change::Remove(s(1))), ["refused: no voter would be left"]);
+    assert_eq!(settled("1").change(ConfigChange::Remove(s(1))), ["refused: no voter would be left"]);
 }
 
 #[test]
 fn only_a_leader_that_means_to_stay_takes_changes() {
-    let mut bench = Bench::new(3, 2, 0, "2");
-    assert_eq!(bench.change(Change::Add(s(4))), ["refused: it is not the leader"]);
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
+    assert_eq!(bench.change(ConfigChange::Add(s(4))), ["refused: it is not the leader"]);
     let mut bench = settled("123");
     bench.transfer(2);
-    assert_eq!(bench.change(Change::Add(s(4))), ["refused: it is transferring leadership to S2"]);
+    assert_eq!(bench.change(ConfigChange::Add(s(4))), ["refused: it is transferring leadership to S2"]);
 }
 
 // Which servers count towards a majority.
@@ -190,7 +195,7 @@ fn only_a_leader_that_means_to_stay_takes_changes() {
 #[test]
 fn a_server_that_is_added_is_needed_for_the_majority_at_once() {
     let mut bench = settled("123");
-    bench.change(Change::Add(s(4)));
+    bench.change(ConfigChange::Add(s(4)));
     stored(&mut bench, 2, 2);
     assert_eq!(bench.node.commit(), Index(1), "two of four");
     stored(&mut bench, 4, 2);
@@ -203,7 +208,7 @@ fn a_removal_commits_at_once_what_the_rest_has_stored() {
     bench.propose();
     stored(&mut bench, 2, 2);
     assert_eq!(bench.node.commit(), Index(1), "two of four");
-    let told = bench.change(Change::Remove(s(4)));
+    let told = bench.change(ConfigChange::Remove(s(4)));
     assert!(has(&told, "apply to 2"), "two of three: {told:?}");
     assert_eq!(receivers(&told), "23");
 }
@@ -211,16 +216,16 @@ fn a_removal_commits_at_once_what_the_rest_has_stored() {
 #[test]
 fn of_a_server_that_comes_again_nothing_is_known() {
     let mut bench = settled("123");
-    bench.change(Change::Remove(s(3)));
+    bench.change(ConfigChange::Remove(s(3)));
     stored(&mut bench, 2, 2);
-    bench.change(Change::Add(s(3)));
+    bench.change(ConfigChange::Add(s(3)));
     assert_eq!(bench.progress(3), (4, 0));
 }
 
 #[test]
 fn a_leader_that_removes_itself_leads_without_counting_itself_until_that_is_committed() {
     let mut bench = settled("123");
-    bench.change(Change::Remove(s(1)));
+    bench.change(ConfigChange::Remove(s(1)));
     bench.sync_all();
     assert!(bench.node.is_leader());
     assert_eq!(receivers(&bench.fire(Timer::Heartbeat)), "23", "it holds the others together");
@@ -238,7 +243,7 @@ fn a_leader_that_removes_itself_leads_without_counting_itself_until_that_is_comm
 #[test]
 fn a_leader_that_becomes_a_learner_steps_down_when_that_is_committed() {
     let mut bench = settled("123");
-    bench.change(Change::Learner(s(1)));
+    bench.change(ConfigChange::Learner(s(1)));
     stored(&mut bench, 2, 2);
     assert!(bench.node.is_leader());
     stored(&mut bench, 3, 2);
@@ -248,7 +253,7 @@ fn a_leader_that_becomes_a_learner_steps_down_when_that_is_committed() {
 
 #[test]
 fn who_is_being_removed_stands_until_it_knows_that_this_is_committed_and_does_not_count_itself() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("23")));
     bench.sync_all();
     let mut committed = bench.clone();
@@ -265,7 +270,7 @@ fn who_is_being_removed_stands_until_it_knows_that_this_is_committed_and_does_no
 #[test]
 fn requests_are_answered_without_a_look_at_ones_own_configuration() {
     for configuration in [of("23"), with_learners("23", "1"), Configuration::NOBODY] {
-        let mut bench = Bench::of(options(), configuration, 2, "2");
+        let mut bench = NodeHarness::of(options(), configuration, 2, "2");
         let told = bench.receive(2, 3, vote_request(2, 1));
         assert!(sent(&told)[0].starts_with("to S2 t3: yes 3"), "{configuration}: {told:?}");
         let told = bench.receive(9, 4, append((1, 2), "4", 0));
@@ -276,7 +281,7 @@ fn requests_are_answered_without_a_look_at_ones_own_configuration() {
 
 #[test]
 fn learners_get_the_log_and_are_counted_for_nothing() {
-    let mut bench = Bench::of(noop(), with_learners("123", "45"), 1, "");
+    let mut bench = NodeHarness::of(noop(), with_learners("123", "45"), 1, "");
     let mut stands = bench.clone();
     assert_eq!(receivers(&stands.fire(Timer::Election)), "23", "nobody asks them for a vote");
     assert!(stands.node.rpc_for(s(3)).is_some() && stands.node.rpc_for(s(4)).is_none(), "not by hand either");
@@ -293,9 +298,13 @@ fn learners_get_the_log_and_are_counted_for_nothing() {
 fn learners_and_servers_that_know_of_no_cluster_do_not_stand() {
     for configuration in [with_learners("23", "1"), of("23"), Configuration::NOBODY] {
         for pre_vote in [false, true] {
-            let mut bench = Bench::of(Options { pre_vote, ..options() }, configuration, 2, "2");
+            let mut bench = NodeHarness::of(Options { pre_vote, ..options() }, configuration, 2, "2");
             assert_eq!(bench.fire(Timer::Election), [""; 0], "{configuration}");
-            assert_eq!(bench.receive(2, 2, wavetank::raft::Body::TimeoutNow), [""; 0], "{configuration}");
+            assert_eq!(
+                bench.receive(2, 2, wavetank::raft::MessageBody::TimeoutNow),
+                [""; 0],
+                "{configuration}"
+            );
         }
     }
 }
@@ -335,13 +344,13 @@ fn a_joint_configuration_that_is_left_by_hand_stays_until_then() {
     let mut bench = settled("123");
     bench.change(to_joint("145", true));
     assert_eq!(
-        bench.change(Change::Leave),
+        bench.change(ConfigChange::Leave),
         ["refused: the configuration change at index 2 is not committed yet"]
     );
     stored(&mut bench, 2, 2);
     stored(&mut bench, 4, 2);
     assert_eq!((bench.node.commit(), *bench.node.configuration()), (Index(2), joint("145", "123", false)));
-    for change in [Change::Add(s(6)), Change::Remove(s(2)), to_joint("12", false)] {
+    for change in [ConfigChange::Add(s(6)), ConfigChange::Remove(s(2)), to_joint("12", false)] {
         let told = bench.change(change);
         assert_eq!(told, ["refused: the cluster is in a joint configuration; leave it first"]);
     }
@@ -350,14 +359,14 @@ fn a_joint_configuration_that_is_left_by_hand_stays_until_then() {
     stored(&mut bench, 2, 3);
     stored(&mut bench, 5, 3);
     assert_eq!(bench.node.commit(), Index(3));
-    assert!(has(&bench.change(Change::Leave), "accepted 4 t2"));
+    assert!(has(&bench.change(ConfigChange::Leave), "accepted 4 t2"));
     assert_eq!(*bench.node.configuration(), of("145"));
 }
 
 #[test]
 fn an_election_in_a_joint_configuration_takes_both_majorities() {
     let votes = |voters: &[u8]| {
-        let mut bench = Bench::of(options(), joint("145", "123", true), 2, "");
+        let mut bench = NodeHarness::of(options(), joint("145", "123", true), 2, "");
         assert_eq!(receivers(&bench.fire(Timer::Election)), "2345");
         bench.sync_all();
         for &voter in voters {
@@ -372,7 +381,7 @@ fn an_election_in_a_joint_configuration_takes_both_majorities() {
 #[test]
 fn a_later_leader_leaves_the_joint_configuration_that_it_finds() {
     for (auto, expected) in [(true, of("145")), (false, joint("145", "123", false))] {
-        let mut follower = Bench::of(noop(), of("123"), 1, "1");
+        let mut follower = NodeHarness::of(noop(), of("123"), 1, "1");
         follower.receive(2, 1, append_configuration((1, 1), 1, joint("145", "123", auto)));
         follower.sync_all();
         let mut bench = follower.elected();
@@ -385,7 +394,7 @@ fn a_later_leader_leaves_the_joint_configuration_that_it_finds() {
 
 #[test]
 fn a_leader_that_knows_it_to_be_committed_leaves_the_joint_configuration_as_soon_as_it_is_elected() {
-    let mut follower = Bench::of(noop(), of("123"), 1, "1");
+    let mut follower = NodeHarness::of(noop(), of("123"), 1, "1");
     follower.receive(2, 1, append_configuration((1, 1), 1, joint("145", "123", true)));
     follower.receive(2, 1, append((2, 1), "", 2));
     follower.sync_all();
@@ -413,14 +422,14 @@ fn a_leader_outside_of_c_new_leads_until_that_is_committed() {
 #[test]
 fn a_voter_that_becomes_a_learner_counts_among_the_old_ones_until_the_change_is_over() {
     let mut bench = settled("123");
-    let demotion = Change::Joint { voters: set("12"), learners: set("3"), manual: true };
+    let demotion = ConfigChange::Joint { voters: set("12"), learners: set("3"), manual: true };
     bench.change(demotion);
     bench.sync_all();
     stored(&mut bench, 3, 2);
     assert_eq!(bench.node.commit(), Index(1), "of the new ones only S1");
     stored(&mut bench, 2, 2);
     assert_eq!(bench.node.commit(), Index(2));
-    bench.change(Change::Leave);
+    bench.change(ConfigChange::Leave);
     assert_eq!(*bench.node.configuration(), with_learners("12", "3"));
     stored(&mut bench, 3, 3);
     assert_eq!(bench.node.commit(), Index(2), "a learner counts for nothing");
@@ -429,9 +438,9 @@ fn a_voter_that_becomes_a_learner_counts_among_the_old_ones_until_the_change_is_
 
 // Catching up.
 
-fn catching_up(rounds: u32) -> Bench {
+fn catching_up(rounds: u32) -> NodeHarness {
     let mut bench = settled_with(Options { catch_up_rounds: rounds, ..noop() }, of("123"));
-    let told = bench.change(Change::Add(s(4)));
+    let told = bench.change(ConfigChange::Add(s(4)));
     assert!(has(&told, "catch-up timer") && has(&told, "accepted 2 t2"), "{told:?}");
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
     stored(&mut bench, 2, 2);
@@ -442,7 +451,10 @@ fn catching_up(rounds: u32) -> Bench {
 #[test]
 fn a_new_server_that_catches_up_in_time_becomes_a_voter() {
     let mut bench = catching_up(10);
-    assert_eq!(bench.change(Change::Add(s(5))), ["refused: S4 is still catching up and not yet a voter"]);
+    assert_eq!(
+        bench.change(ConfigChange::Add(s(5))),
+        ["refused: S4 is still catching up and not yet a voter"]
+    );
     let told = bench.receive(4, 2, success(2, 0, 2));
     assert!(has(&told, "accepted 3 t2") && has(&told, "no catch-up timer"), "{told:?}");
     assert_eq!(*bench.node.configuration(), of("1234"));
@@ -451,7 +463,7 @@ fn a_new_server_that_catches_up_in_time_becomes_a_voter() {
 #[test]
 fn it_becomes_one_only_when_it_is_committed_that_it_is_a_learner() {
     let mut bench = settled_with(Options { catch_up_rounds: 10, ..noop() }, of("123"));
-    bench.change(Change::Add(s(4)));
+    bench.change(ConfigChange::Add(s(4)));
     bench.sync_all();
     bench.receive(4, 2, success(2, 0, 2));
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
@@ -485,7 +497,7 @@ fn a_server_that_is_too_slow_in_every_round_stays_a_learner_and_blocks_nothing()
         }
         bench.receive(4, 2, success(2, 0, 2));
         assert_eq!(*bench.node.configuration(), with_learners("123", "4"), "{rounds} rounds");
-        assert!(has(&bench.change(Change::Remove(s(3))), "accepted 3 t2"), "{rounds} rounds");
+        assert!(has(&bench.change(ConfigChange::Remove(s(3))), "accepted 3 t2"), "{rounds} rounds");
     }
 }
 
@@ -493,7 +505,7 @@ fn a_server_that_is_too_slow_in_every_round_stays_a_learner_and_blocks_nothing()
 fn a_learner_that_has_all_is_promoted_at_once_when_it_is_to_vote() {
     let mut bench = settled_with(Options { catch_up_rounds: 10, ..noop() }, with_learners("123", "4"));
     bench.receive(4, 2, success(2, 0, 1));
-    assert!(has(&bench.change(Change::Add(s(4))), "accepted 2 t2"));
+    assert!(has(&bench.change(ConfigChange::Add(s(4))), "accepted 2 t2"));
     assert_eq!(*bench.node.configuration(), of("1234"));
 }
 
@@ -516,15 +528,15 @@ fn setup(servers: u8) -> Setup {
 
 /// Retries a membership change until it is accepted.
 #[track_caller]
-fn change(run: &mut Run, change: Change) {
+fn change(run: &mut Run, change: ConfigChange) {
     for _ in 0..100 {
         match run.act(Action::Change { change, at: None }) {
             Ok(_) => return,
-            Err(Refusal::Declined { .. } | Refusal::NoLeader) => wait(run, 50),
-            Err(why) => panic!("{change}: {why}\n{}", story(run)),
+            Err(ActionRefusal::Declined { .. } | ActionRefusal::NoLeader) => wait(run, 50),
+            Err(why) => panic!("{change}: {why}\n{}", recent_events(run)),
         }
     }
-    panic!("{change} was refused for five seconds\n{}", story(run));
+    panic!("{change} was refused for five seconds\n{}", recent_events(run));
 }
 
 /// Boots these servers with empty disks.
@@ -545,7 +557,7 @@ fn agreed(run: &Run, expected: Configuration) -> bool {
 
 #[track_caller]
 fn done(run: &mut Run, value: &str) {
-    assert_eq!(ask(run, put("x", value)), Outcome::Done(Output::Done), "{}", story(run));
+    assert_eq!(ask(run, put("x", value)), RequestOutcome::Done(KvOutput::Done), "{}", recent_events(run));
 }
 
 #[test]
@@ -558,7 +570,7 @@ fn a_cluster_of_one_grows_to_nine_with_empty_servers_and_shrinks_to_one_again() 
         done(&mut run, "1");
         for n in 2..=9 {
             act(&mut run, Action::Boot { server: s(n) });
-            change(&mut run, Change::Add(s(n)));
+            change(&mut run, ConfigChange::Add(s(n)));
             let expected = Configuration::of_first(n);
             until(&mut run, 5000, "it is a voter", |run| agreed(run, expected));
             done(&mut run, &n.to_string());
@@ -569,7 +581,7 @@ fn a_cluster_of_one_grows_to_nine_with_empty_servers_and_shrinks_to_one_again() 
         while left.len() > 1 {
             until(&mut run, 5000, "one of them leads", |run| leader(run).is_some_and(|id| left.contains(id)));
             let gone = leader(&run).unwrap();
-            change(&mut run, Change::Remove(gone));
+            change(&mut run, ConfigChange::Remove(gone));
             left.remove(gone);
             let expected = Configuration::of(left);
             until(&mut run, 8000, "the others agree", |run| agreed(run, expected));
@@ -593,7 +605,7 @@ fn all_servers_are_exchanged_for_empty_ones_in_one_joint_change() {
             let id = leader(&run).unwrap().number();
             assert_eq!(*server(&run, id).node.configuration(), joint("456", "123", false));
             done(&mut run, "2");
-            change(&mut run, Change::Leave);
+            change(&mut run, ConfigChange::Leave);
         }
         until(&mut run, 5000, "the new ones agree", |run| agreed(run, of("456")));
         (1..=3).for_each(|n| crash(&mut run, n));
@@ -625,7 +637,7 @@ fn a_change_that_a_deposed_leader_began_is_undone() {
     done(&mut run, "1");
     act(&mut run, Action::Boot { server: s(6) });
     act(&mut run, groups("126 345"));
-    change(&mut run, Change::Remove(s(5)));
+    change(&mut run, ConfigChange::Remove(s(5)));
     wait(&mut run, 100);
     assert_eq!(*server(&run, 2).node.configuration(), of("1234"), "in force, and not committed");
     until(&mut run, 3000, "the others elect", |run| leader(run).is_some_and(|id| id.number() > 2));
@@ -648,12 +660,12 @@ fn a_slow_newcomer_stays_a_learner_and_a_fast_one_becomes_a_voter() {
         wait(&mut run, 1000);
         act(&mut run, Action::Boot { server: s(4) });
         let us = one_way_ms * 1000;
-        let link = Link { latency: TimerRange { min_us: us, max_us: us }, ..Link::default() };
+        let link = LinkOptions { latency: TimerRange { min_us: us, max_us: us }, ..LinkOptions::default() };
         for n in 1..=3 {
             act(&mut run, Action::SetLink { from: Some(s(n)), to: Some(s(4)), link });
             act(&mut run, Action::SetLink { from: Some(s(4)), to: Some(s(n)), link });
         }
-        change(&mut run, Change::Add(s(4)));
+        change(&mut run, ConfigChange::Add(s(4)));
         wait(&mut run, 4000);
         let id = leader(&run).unwrap().number();
         let expected = if voter { of("1234") } else { with_learners("123", "4") };
@@ -680,7 +692,7 @@ fn a_server_that_was_removed_disturbs_the_others_unless_they_know_better() {
         // Partition the server, so that it does not learn of its removal.
         let others = ServerSet::first(4).minus([s(gone)].into_iter().collect());
         act(&mut run, Action::Partition { groups: vec![others] });
-        change(&mut run, Change::Remove(s(gone)));
+        change(&mut run, ConfigChange::Remove(s(gone)));
         until(&mut run, 1000, "it is removed", |run| agreed(run, Configuration::of(others)));
         let before = term(&run, first.number());
         act(&mut run, Action::Heal);

@@ -3,7 +3,7 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
 use std::collections::BTreeSet;
 use wavetank::raft::{AppendOutcome, Backtracking, Index, Input, Options, RoleName, Timer};
@@ -17,7 +17,9 @@ fn messages(told: &[String]) -> Vec<&str> {
 
 #[test]
 fn s5_1_whoever_has_the_smaller_term_takes_the_larger_and_follows() {
-    for mut bench in [Bench::new(3, 1, 0, ""), Bench::candidate(3, 1, ""), Bench::leader(3, 1, "")] {
+    for mut bench in
+        [NodeHarness::new(3, 1, 0, ""), NodeHarness::candidate(3, 1, ""), NodeHarness::leader(3, 1, "")]
+    {
         bench.receive(2, 2, append((0, 0), "", 0));
         assert_eq!(bench.state(), "F2 v0 - c0");
     }
@@ -25,7 +27,7 @@ fn s5_1_whoever_has_the_smaller_term_takes_the_larger_and_follows() {
 
 #[test]
 fn s5_1_a_request_of_a_stale_term_is_refused_and_the_log_is_left_alone() {
-    let mut bench = Bench::new(3, 2, 0, "");
+    let mut bench = NodeHarness::new(3, 2, 0, "");
     assert_eq!(bench.receive(2, 1, append((0, 0), "1", 1)), ["to S2 t2: stale 1"]);
     assert_eq!(bench.receive(2, 1, vote_request(1, 1)), ["to S2 t2: no 1"]);
     assert_eq!(bench.state(), "F2 v0 - c0");
@@ -46,7 +48,7 @@ fn s5_2_servers_start_as_followers() {
 
 #[test]
 fn s5_2_a_leader_sends_heartbeats_to_all_followers_periodically() {
-    let mut bench = Bench::leader(3, 1, "");
+    let mut bench = NodeHarness::leader(3, 1, "");
     for _ in 0..3 {
         let told = bench.fire(Timer::Heartbeat);
         assert_eq!(messages(&told), ["to S2 t1: append 0.0 - c0", "to S3 t1: append 0.0 - c0"]);
@@ -56,7 +58,7 @@ fn s5_2_a_leader_sends_heartbeats_to_all_followers_periodically() {
 
 #[test]
 fn s5_2_who_hears_nothing_stands_for_election_in_the_next_term() {
-    for mut bench in [Bench::new(3, 1, 0, ""), Bench::candidate(3, 1, "")] {
+    for mut bench in [NodeHarness::new(3, 1, 0, ""), NodeHarness::candidate(3, 1, "")] {
         bench.sync_all();
         let told = bench.fire(Timer::Election);
         assert_eq!(bench.state(), "C2 v1 - c0");
@@ -91,7 +93,7 @@ fn s5_2_one_round_of_answers_wins_an_election_or_does_not() {
         4 | ++.  | L
     ";
     for row in rows(table) {
-        let mut bench = Bench::candidate(number(row[0]) as u8, 1, "");
+        let mut bench = NodeHarness::candidate(number(row[0]) as u8, 1, "");
         for (voter, answer) in (2..).zip(row[1].chars()).filter(|&(_, answer)| answer != '.') {
             bench.receive(voter, 1, vote(1, answer == '+'));
         }
@@ -103,7 +105,7 @@ fn s5_2_one_round_of_answers_wins_an_election_or_does_not() {
 fn s5_2_a_server_votes_for_one_candidate_a_term_first_come_first_served() {
     // votedFor | candidate | vote granted?
     for row in rows("0|2|yes\n0|3|yes\n2|2|yes\n3|3|yes\n2|3|no\n3|2|no") {
-        let mut bench = Bench::new(3, 1, number(row[0]) as u8, "");
+        let mut bench = NodeHarness::new(3, 1, number(row[0]) as u8, "");
         let told = bench.receive(number(row[1]) as u8, 1, vote_request(0, 0));
         assert!(messages(&told)[0].contains(row[2]), "{row:?}: {told:?}");
     }
@@ -112,7 +114,7 @@ fn s5_2_a_server_votes_for_one_candidate_a_term_first_come_first_served() {
 #[test]
 fn s5_2_a_candidate_that_hears_a_leader_of_its_term_or_a_later_one_follows_it() {
     for term in [2, 3] {
-        let mut bench = Bench::candidate(3, 2, "");
+        let mut bench = NodeHarness::candidate(3, 2, "");
         bench.receive(2, term, append((0, 0), "", 0));
         assert_eq!(bench.state(), format!("F{term} v{} - c0", if term == 2 { 1 } else { 0 }));
         assert_eq!(bench.node.leader(), Some(s(2)));
@@ -149,7 +151,7 @@ fn s5_2_election_timeouts_spread_over_their_whole_range_and_seldom_coincide() {
 
 #[test]
 fn s5_3_a_leader_appends_and_sends_what_it_is_asked() {
-    let mut bench = Bench::leader(3, 1, "");
+    let mut bench = NodeHarness::leader(3, 1, "");
     let told = bench.propose();
     assert_eq!(messages(&told), ["to S2 t1: append 0.0 1 c0", "to S3 t1: append 0.0 1 c0"]);
     assert_eq!(bench.state(), "L1 v1 1 c0");
@@ -157,7 +159,7 @@ fn s5_3_a_leader_appends_and_sends_what_it_is_asked() {
 
 #[test]
 fn s5_3_a_leader_commits_applies_and_tells_with_its_next_message() {
-    let mut bench = Bench::leader(3, 1, "");
+    let mut bench = NodeHarness::leader(3, 1, "");
     bench.propose();
     bench.sync_all();
     let told = bench.receive(2, 1, success(1, 0, 1));
@@ -183,7 +185,7 @@ fn s5_3_a_majority_of_acknowledgements_commits() {
         4 | 24   | yes
     ";
     for row in rows(table) {
-        let mut bench = Bench::leader(number(row[0]) as u8, 1, "");
+        let mut bench = NodeHarness::leader(number(row[0]) as u8, 1, "");
         bench.propose();
         bench.sync_all();
         for follower in row[1].bytes() {
@@ -196,7 +198,7 @@ fn s5_3_a_majority_of_acknowledgements_commits() {
 #[test]
 fn s5_3_what_earlier_leaders_left_is_committed_with_the_leaders_own_entry() {
     for log in ["", "2", "12", "1"] {
-        let mut bench = Bench::leader(3, 3, log);
+        let mut bench = NodeHarness::leader(3, 3, log);
         bench.propose();
         bench.sync_all();
         let told = bench.receive(2, 3, success(3, log.len() as u64, 1));
@@ -208,7 +210,7 @@ fn s5_3_what_earlier_leaders_left_is_committed_with_the_leaders_own_entry() {
 #[test]
 fn s5_3_a_follower_applies_what_the_leader_says_is_committed() {
     for (new, commit) in [("1", 1), ("11", 2), ("11", 1), ("111", 3)] {
-        let mut bench = Bench::new(3, 1, 0, "");
+        let mut bench = NodeHarness::new(3, 1, 0, "");
         let told = bench.receive(2, 1, append((0, 0), new, commit));
         assert!(told.contains(&format!("apply to {commit}")), "{told:?}");
     }
@@ -220,8 +222,8 @@ fn s5_3_a_follower_refuses_entries_whose_predecessor_it_does_not_have() {
     for row in
         rows("0.0|stored\n1.1|stored\n2.2|stored\n2.1|mismatch\n1.2|mismatch\n3.3|mismatch\n3.2|mismatch")
     {
-        let mut bench = Bench::new(3, 2, 0, "12");
-        let told = bench.receive(2, 2, append(place(row[0]), "", 0));
+        let mut bench = NodeHarness::new(3, 2, 0, "12");
+        let told = bench.receive(2, 2, append(index_and_term(row[0]), "", 0));
         assert!(messages(&told)[0].contains(row[1]), "{row:?}: {told:?}");
     }
 }
@@ -237,8 +239,8 @@ fn s5_3_a_followers_log_becomes_the_leaders() {
     ";
     for row in rows(table) {
         let (prev, new) = row[0].split_once(' ').unwrap();
-        let mut bench = Bench::new(3, 4, 0, "12");
-        bench.receive(2, 4, append(place(prev), new, 0));
+        let mut bench = NodeHarness::new(3, 4, 0, "12");
+        bench.receive(2, 4, append(index_and_term(prev), new, 0));
         assert_eq!(bench.log(), row[1], "{row:?}");
         let written = bench.queue.front().and_then(|write| write.log.clone());
         let written: String =
@@ -282,7 +284,7 @@ fn s5_3_where_each_follower_of_figure_7_begins_to_refuse_and_to_agree() {
     for row in rows("a|9\nb|4\nc|10\nd|10\ne|5\nf|3") {
         let own = rows(FOLLOWERS).find(|follower| follower[0] == row[0]).unwrap()[1];
         for prev in 1..=10_u64 {
-            let mut bench = Bench::new(7, 7, 0, own);
+            let mut bench = NodeHarness::new(7, 7, 0, own);
             let term = u64::from(LEADER.as_bytes()[prev as usize - 1] - b'0');
             let told = bench.receive(2, 8, append((prev, term), "", 0));
             let agrees = messages(&told)[0].contains("stored");
@@ -323,9 +325,9 @@ fn s5_3_an_append_to_a_log_of_three() {
     ";
     for row in rows(table) {
         let request: Vec<&str> = row[0].split_whitespace().collect();
-        let mut bench = Bench::new(3, 4, 0, "123");
+        let mut bench = NodeHarness::new(3, 4, 0, "123");
         bench.receive(2, 4, append((1, 1), "", 1));
-        bench.receive(2, 4, append(place(request[0]), dash(request[1]), number(request[2])));
+        bench.receive(2, 4, append(index_and_term(request[0]), dash(request[1]), number(request[2])));
         assert_eq!(format!("{} {}", bench.log(), bench.node.commit()), row[1], "{row:?}");
     }
 }
@@ -335,7 +337,7 @@ fn s5_3_an_append_to_a_log_of_three() {
 #[test]
 fn s5_4_1_a_candidate_tells_where_its_log_ends() {
     for (log, expected) in [("1", "vote? 1.1"), ("12", "vote? 2.2"), ("", "vote? 0.0")] {
-        let mut bench = Bench::new(3, 2, 0, log);
+        let mut bench = NodeHarness::new(3, 2, 0, log);
         let told = bench.fire(Timer::Election);
         assert!(messages(&told).iter().all(|told| told.contains(expected)), "{told:?}");
         assert_eq!(messages(&told).len(), 2);
@@ -370,8 +372,8 @@ fn s5_4_1_a_voter_refuses_whose_log_is_less_up_to_date() {
         123 | 4.3 | yes
     ";
     for row in rows(table) {
-        let (index, term) = place(row[1]);
-        let mut bench = Bench::new(3, 3, 0, row[0]);
+        let (index, term) = index_and_term(row[1]);
+        let mut bench = NodeHarness::new(3, 3, 0, row[0]);
         let told = bench.receive(2, 4, vote_request(term, index));
         assert!(messages(&told)[0].starts_with(&format!("to S2 t4: {} 4", row[2])), "{row:?}: {told:?}");
     }
@@ -385,7 +387,7 @@ fn s5_4_1_who_of_figure_7_votes_for_whom() {
         let end = |log: &str| (u64::from(log.as_bytes()[log.len() - 1] - b'0'), log.len() as u64);
         for (voter, candidate, answer) in [(own, LEADER, row[1]), (LEADER, own, row[2])] {
             let (term, index) = end(candidate);
-            let told = Bench::new(7, 7, 0, voter).receive(2, 8, vote_request(term, index));
+            let told = NodeHarness::new(7, 7, 0, voter).receive(2, 8, vote_request(term, index));
             assert!(messages(&told)[0].contains(answer), "({}): {told:?}", row[0]);
         }
     }
@@ -395,7 +397,7 @@ fn s5_4_1_who_of_figure_7_votes_for_whom() {
 fn s5_4_2_counting_copies_commits_only_entries_of_the_leaders_own_term() {
     // matchIndex of both followers | commitIndex
     for (stored, commit) in [(1, 0), (2, 0), (3, 3)] {
-        let mut bench = Bench::leader(3, 3, "12");
+        let mut bench = NodeHarness::leader(3, 3, "12");
         bench.propose();
         bench.sync_all();
         bench.receive(2, 3, success(3, 0, stored));
@@ -409,8 +411,8 @@ fn s5_4_2_counting_copies_commits_only_entries_of_the_leaders_own_term() {
 #[test]
 fn s5_5_requests_are_idempotent() {
     let options = Options { noop: true, ..options() };
-    let mut bench = Bench::with(options, 3, 4, 0, "12");
-    let once = |bench: &mut Bench| {
+    let mut bench = NodeHarness::with(options, 3, 4, 0, "12");
+    let once = |bench: &mut NodeHarness| {
         bench.receive(2, 4, append((1, 1), "44", 2));
         bench.sync_all();
         bench.state()
@@ -421,13 +423,13 @@ fn s5_5_requests_are_idempotent() {
         assert_eq!(once(&mut bench), state);
         assert!(bench.queue.is_empty());
     }
-    let mut leader = Bench::leader(3, 4, "12");
+    let mut leader = NodeHarness::leader(3, 4, "12");
     for body in [success(4, 2, 0), appended(4, 2, 0, AppendOutcome::Stale), mismatch(4, 2, 0)] {
         leader.receive(2, 4, body.clone());
         let state = (leader.state(), leader.progress(2));
         leader.receive(2, 4, body);
         assert_eq!((leader.state(), leader.progress(2)), state);
     }
-    leader.told(Input::SteppedDown);
-    assert_eq!(leader.told(Input::SteppedDown), [] as [String; 0]);
+    leader.step_described(Input::SteppedDown);
+    assert_eq!(leader.step_described(Input::SteppedDown), [] as [String; 0]);
 }

@@ -3,14 +3,14 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
-use wavetank::kv::Output;
+use wavetank::kv::KvOutput;
 use wavetank::raft::{
-    Backtracking, Body, Configuration, Effect, Index, Input, Message, Mode, Options, Payload, Rule, Rules,
-    Term, Timer, TimerRange,
+    Backtracking, Configuration, Effect, Index, Input, Message, MessageBody, Options, Payload,
+    ReplicationMode, Rule, Rules, Term, Timer, TimerRange,
 };
-use wavetank::sim::{Action, Link, Outcome, Setup};
+use wavetank::sim::{Action, LinkOptions, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 fn piped(window: u32, max_entries: u32) -> Options {
@@ -19,14 +19,14 @@ fn piped(window: u32, max_entries: u32) -> Options {
 
 /// S1 leads three servers in term 2. S2 has acknowledged the whole log (entry 1 of term 1), and S3 has not
 /// replied.
-fn streaming(options: Options) -> Bench {
-    let mut bench = Bench::leader_with(options, 3, 2, "1");
+fn streaming(options: Options) -> NodeHarness {
+    let mut bench = NodeHarness::leader_with(options, 3, 2, "1");
     bench.receive(2, 2, success(2, 1, 0));
-    assert_eq!(mode(&bench, 2), Mode::Replicate);
+    assert_eq!(mode(&bench, 2), ReplicationMode::Replicate);
     bench
 }
 
-fn mode(bench: &Bench, peer: u8) -> Mode {
+fn mode(bench: &NodeHarness, peer: u8) -> ReplicationMode {
     bench.node.progress(s(peer)).expect("it leads").mode
 }
 
@@ -36,8 +36,8 @@ fn to(told: &[String], peer: u8) -> Vec<String> {
 }
 
 /// Proposes `count` commands in one step.
-fn propose_many(bench: &mut Bench, count: usize) -> Vec<String> {
-    bench.told(Input::Proposed(vec![entry(2).payload; count]))
+fn propose_many(bench: &mut NodeHarness, count: usize) -> Vec<String> {
+    bench.step_described(Input::Proposed(vec![entry(2).payload; count]))
 }
 
 // The pipeline.
@@ -79,7 +79,7 @@ fn whatever_happens_no_more_than_the_window_is_under_way() {
                 let mut answers = Vec::new();
                 for effect in &effects {
                     let Effect::Send(Message { to, body, .. }, _) = effect else { continue };
-                    if let Body::AppendEntries { prev_index, entries, .. } = body
+                    if let MessageBody::AppendEntries { prev_index, entries, .. } = body
                         && *to == s(2)
                     {
                         let (_, matched) = bench.progress(2);
@@ -109,7 +109,7 @@ fn whatever_happens_no_more_than_the_window_is_under_way() {
 #[test]
 fn while_the_place_is_looked_for_there_is_one_message_at_a_time() {
     let mut bench = streaming(piped(8, 4));
-    assert_eq!(mode(&bench, 3), Mode::Probe { sent: true });
+    assert_eq!(mode(&bench, 3), ReplicationMode::Probe { sent: true });
     for _ in 0..3 {
         assert_eq!(to(&bench.propose(), 3), [""; 0]);
     }
@@ -121,20 +121,23 @@ fn while_the_place_is_looked_for_there_is_one_message_at_a_time() {
     assert_eq!(to(&bench.receive(3, 2, mismatch(2, 1, 3)), 3), ["append 0.0 1222 c0"]);
     bench.propose();
     let told = bench.receive(3, 2, success(2, 0, 4));
-    assert_eq!((to(&told, 3), mode(&bench, 3)), (vec!["append 4.2 2 c0".to_string()], Mode::Replicate));
+    assert_eq!(
+        (to(&told, 3), mode(&bench, 3)),
+        (vec!["append 4.2 2 c0".to_string()], ReplicationMode::Replicate)
+    );
 }
 
 #[test]
 fn also_while_the_place_is_looked_for_no_more_than_the_window_is_under_way() {
     let options = Options { backtracking: Backtracking::ConflictHints, ..piped(4, 64) };
-    let mut bench = Bench::leader_with(options, 3, 2, "1111111111");
+    let mut bench = NodeHarness::leader_with(options, 3, 2, "1111111111");
     let told = bench.receive(2, 2, ends_before(10, 1));
     assert_eq!(to(&told, 2), ["append 0.0 1111 c0"]);
     assert_eq!(bench.progress(2), (1, 0));
 }
 
 /// A refusal at prevLogIndex `prev`, from a follower whose log ends before index `next`.
-fn ends_before(prev: u64, next: u64) -> Body {
+fn ends_before(prev: u64, next: u64) -> MessageBody {
     let hint = wavetank::raft::ConflictHint { term: None, index: Index(next) };
     appended(2, prev, 0, wavetank::raft::AppendOutcome::Mismatch { hint: Some(hint) })
 }
@@ -146,10 +149,10 @@ fn a_message_that_was_lost_is_found_out_by_the_next_one() {
     bench.propose();
     // The first request is lost, so the second fails the consistency check.
     assert_eq!(to(&bench.receive(2, 2, mismatch(2, 2, 1)), 2), ["append 1.1 22 c0"]);
-    assert_eq!(mode(&bench, 2), Mode::Probe { sent: true });
+    assert_eq!(mode(&bench, 2), ReplicationMode::Probe { sent: true });
     assert_eq!(to(&bench.receive(2, 2, mismatch(2, 2, 1)), 2), [""; 0], "the same answer again");
     bench.receive(2, 2, success(2, 1, 2));
-    assert_eq!((bench.progress(2), mode(&bench, 2)), ((4, 3), Mode::Replicate));
+    assert_eq!((bench.progress(2), mode(&bench, 2)), ((4, 3), ReplicationMode::Replicate));
 }
 
 #[test]
@@ -181,7 +184,7 @@ fn messages_that_overtake_each_other_are_taken_for_lost_and_nothing_goes_wrong()
     bench.receive(2, 2, mismatch(2, 2, 1));
     bench.receive(2, 2, mismatch(2, 3, 1));
     bench.receive(2, 2, success(2, 1, 1));
-    assert_eq!((bench.progress(2), mode(&bench, 2)), ((5, 4), Mode::Replicate));
+    assert_eq!((bench.progress(2), mode(&bench, 2)), ((5, 4), ReplicationMode::Replicate));
 }
 
 #[test]
@@ -233,7 +236,7 @@ fn a_leader_that_crashes_before_it_has_written_does_not_have_what_it_has_sent() 
 
 #[test]
 fn term_and_vote_are_written_together_and_whole_or_not_at_all() {
-    let mut bench = Bench::new(3, 2, 3, "12");
+    let mut bench = NodeHarness::new(3, 2, 3, "12");
     bench.receive(2, 4, vote_request(9, 9));
     let mut written = bench.clone();
     bench.crash();
@@ -245,7 +248,7 @@ fn term_and_vote_are_written_together_and_whole_or_not_at_all() {
 
 #[test]
 fn of_a_torn_write_term_and_vote_come_first_so_no_entry_is_of_a_later_term() {
-    let mut bench = Bench::new(3, 1, 2, "1");
+    let mut bench = NodeHarness::new(3, 1, 2, "1");
     bench.receive(2, 2, append((1, 1), "22", 1));
     let write = bench.queue.pop_front().unwrap();
     bench.disk.tear(&write);
@@ -255,8 +258,8 @@ fn of_a_torn_write_term_and_vote_come_first_so_no_entry_is_of_a_later_term() {
 }
 
 /// A follower in term 2 with the log `12`, whose write of four more entries is torn by a crash.
-fn torn(rules: Rules) -> Bench {
-    let mut bench = Bench::new(3, 2, 0, "12");
+fn torn(rules: Rules) -> NodeHarness {
+    let mut bench = NodeHarness::new(3, 2, 0, "12");
     bench.rules = rules;
     bench.receive(2, 2, append((2, 2), "2222", 2));
     let write = bench.queue.pop_front().unwrap();
@@ -277,12 +280,12 @@ fn a_torn_write_leaves_whole_entries_and_a_piece_that_the_checksum_finds() {
     assert_eq!(bench.log(), "122222");
     let last = torn(Rules::without(&[Rule::ChecksumEndsLog]));
     let entry = last.node.log().get(Index(5)).expect("the piece is taken for an entry");
-    assert_ne!(entry.payload, common::bench::entry(2).payload);
+    assert_ne!(entry.payload, common::node_harness::entry(2).payload);
 }
 
 #[test]
 fn a_torn_write_that_cuts_the_log_has_cut_it() {
-    let mut bench = Bench::new(3, 3, 0, "1222");
+    let mut bench = NodeHarness::new(3, 3, 0, "1222");
     bench.receive(2, 3, append((1, 1), "33", 1));
     let write = bench.queue.pop_front().unwrap();
     bench.disk.tear(&write);
@@ -293,7 +296,7 @@ fn a_torn_write_that_cuts_the_log_has_cut_it() {
 
 #[test]
 fn what_was_replaced_while_it_was_written_does_not_count_as_written() {
-    let mut bench = Bench::new(3, 2, 0, "1");
+    let mut bench = NodeHarness::new(3, 2, 0, "1");
     bench.receive(2, 2, append((1, 1), "2", 0));
     bench.receive(3, 3, append((1, 1), "3", 0));
     bench.sync();
@@ -307,7 +310,7 @@ fn what_was_replaced_while_it_was_written_does_not_count_as_written() {
 #[test]
 fn nor_does_what_was_replaced_and_came_back_before_its_last_write_is_done() {
     // The "ABA" race: entry 2 of term 2, of term 3, and of term 2 again, by the leader of term 4.
-    let mut bench = Bench::new(3, 2, 0, "1");
+    let mut bench = NodeHarness::new(3, 2, 0, "1");
     bench.receive(2, 2, append((1, 1), "2", 0));
     bench.receive(3, 3, append((1, 1), "3", 0));
     bench.receive(2, 4, append((1, 1), "2", 0));
@@ -352,7 +355,8 @@ fn a_pipeline_over_a_link_that_loses_doubles_and_reorders_delivers_everything_in
             setup.options.write_before_send = write_before_send;
             let latency = TimerRange { min_us: 1000, max_us: 60_000 };
             let mut run = state_with(&setup, "S1:L1 / S2:F1 / S3:F1");
-            let link = Link { latency, loss_ppm: 200_000, duplicate_ppm: 200_000, ..Link::default() };
+            let link =
+                LinkOptions { latency, loss_ppm: 200_000, duplicate_ppm: 200_000, ..LinkOptions::default() };
             act(&mut run, Action::SetLink { from: None, to: None, link });
             let mut proposed = 0;
             for n in 0..300 {
@@ -363,7 +367,7 @@ fn a_pipeline_over_a_link_that_loses_doubles_and_reorders_delivers_everything_in
                 wait(&mut run, 2);
             }
             assert!(proposed > 100);
-            act(&mut run, Action::SetLink { from: None, to: None, link: Link::default() });
+            act(&mut run, Action::SetLink { from: None, to: None, link: LinkOptions::default() });
             all_equal(&mut run, 100);
         }
     }
@@ -378,7 +382,8 @@ fn a_pipeline_sends_each_entry_once_where_nothing_is_lost() {
             propose(&mut run, 1, &n.to_string());
             wait(&mut run, 1);
         }
-        let steady = Link { latency: TimerRange { min_us: 10_000, max_us: 10_000 }, ..Link::default() };
+        let steady =
+            LinkOptions { latency: TimerRange { min_us: 10_000, max_us: 10_000 }, ..LinkOptions::default() };
         act(&mut run, Action::SetLink { from: None, to: None, link: steady });
         wait(&mut run, 500);
         let before = run.events().len();
@@ -388,12 +393,13 @@ fn a_pipeline_sends_each_entry_once_where_nothing_is_lost() {
         }
         all_equal(&mut run, 100);
         let delivered = run.events().iter().skip(before).filter_map(|event| match &event.what {
-            wavetank::sim::What::Delivered { content: wavetank::sim::Content::Raft(message), .. } => {
-                match &message.body {
-                    Body::AppendEntries { entries, .. } if message.to == s(2) => Some(entries.len()),
-                    _ => None,
-                }
-            }
+            wavetank::sim::EventKind::Delivered {
+                content: wavetank::sim::PacketContent::Raft(message),
+                ..
+            } => match &message.body {
+                MessageBody::AppendEntries { entries, .. } if message.to == s(2) => Some(entries.len()),
+                _ => None,
+            },
             _ => None,
         });
         delivered.sum::<usize>()
@@ -439,14 +445,14 @@ fn a_server_that_has_lost_its_disk_comes_back_as_somebody_new() {
     let node = &server(&run, 4).node;
     assert_eq!((*node.configuration(), node.log().last_index()), (Configuration::NOBODY, Index(0)));
     // The new server is not a member until it replaces the old one in the configuration.
-    for change in [wavetank::raft::Change::Remove(s(2)), wavetank::raft::Change::Add(s(4))] {
-        assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
+    for change in [wavetank::raft::ConfigChange::Remove(s(2)), wavetank::raft::ConfigChange::Add(s(4))] {
+        assert_eq!(ask(&mut run, put("x", "1")), RequestOutcome::Done(KvOutput::Done));
         act(&mut run, Action::Change { change, at: None });
         wait(&mut run, 300);
     }
     assert_eq!(*server(&run, 4).node.configuration(), Configuration::of(set("134")));
     crash(&mut run, 3);
-    assert_eq!(ask(&mut run, put("x", "2")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("x", "2")), RequestOutcome::Done(KvOutput::Done));
     assert!(server(&run, 4).store.get("x").is_some());
     assert_eq!(broken(&run), []);
 }
@@ -474,7 +480,7 @@ fn a_disk_that_lies_loses_what_it_has_acknowledged() {
     let mut run = state_with(&world(8), "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
     wait(&mut run, 300);
     act(&mut run, Action::SetDisk { server: s(2), lies: true, fsync: None });
-    assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("x", "1")), RequestOutcome::Done(KvOutput::Done));
     wait(&mut run, 100);
     let before = log(&run, 2);
     let mut honest = run.clone();
@@ -495,7 +501,7 @@ fn entries_carry_what_was_proposed() {
     let effects = bench.step(Input::Proposed(payloads.clone()));
     let mut found = Vec::new();
     for effect in &effects {
-        if let Effect::Send(Message { to, body: Body::AppendEntries { entries, .. }, .. }, _) = effect
+        if let Effect::Send(Message { to, body: MessageBody::AppendEntries { entries, .. }, .. }, _) = effect
             && *to == s(2)
         {
             found.extend(entries.iter().map(|entry| entry.payload.clone()));

@@ -2,13 +2,14 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
-use wavetank::kv::{Op, Output};
+use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{
-    AppendOutcome, Configuration, Effect, Input, Mode, Options, ReadId, ReadMode, ServerId, Timer, TimerRange,
+    AppendOutcome, Configuration, Effect, Input, Options, ReadId, ReadMode, ReplicationMode, ServerId, Timer,
+    TimerRange,
 };
-use wavetank::sim::{Action, Link, Outcome, Seed, Setup};
+use wavetank::sim::{Action, LinkOptions, RequestOutcome, Seed, Setup};
 use wavetank::timeline::Run;
 
 fn noop() -> Options {
@@ -20,13 +21,13 @@ fn leases() -> Options {
 }
 
 /// The leader of term 2 of that cluster, with nothing committed.
-fn elected(options: Options, configuration: Configuration) -> Bench {
-    Bench::of(options, configuration, 1, "").elected()
+fn elected(options: Options, configuration: Configuration) -> NodeHarness {
+    NodeHarness::of(options, configuration, 1, "").elected()
 }
 
 /// The leader of three in term 2 that has committed its no-op, entry 1, with the help of S2. With leases it
 /// has begun round 1.
-fn settled(options: Options) -> Bench {
+fn settled(options: Options) -> NodeHarness {
     let mut bench = elected(options, Configuration::of_first(3));
     bench.receive(2, 2, success(2, 0, 1));
     assert_eq!(bench.state(), "L2 v1 2 c1");
@@ -34,7 +35,7 @@ fn settled(options: Options) -> Bench {
 }
 
 /// The acknowledgement of a heartbeat of that round.
-fn ack(bench: &mut Bench, from: u8, round: u64) -> Vec<String> {
+fn ack(bench: &mut NodeHarness, from: u8, round: u64) -> Vec<String> {
     bench.receive(from, 2, of_round(round, success(2, 1, 0)))
 }
 
@@ -118,7 +119,7 @@ fn a_new_leader_answers_no_read_before_an_entry_of_its_own_term_is_committed() {
 
 #[test]
 fn a_leader_without_a_no_op_reads_after_the_first_command_of_its_term() {
-    let mut bench = Bench::of(options(), Configuration::of_first(3), 1, "11").elected();
+    let mut bench = NodeHarness::of(options(), Configuration::of_first(3), 1, "11").elected();
     assert_eq!(sent(&bench.read(1, ReadMode::ReadIndex)), [""; 0]);
     bench.receive(2, 2, success(2, 2, 0));
     assert_eq!(bench.node.commit().0, 0, "both entries are of the term before");
@@ -141,12 +142,12 @@ fn a_deposed_leader_refuses_the_reads_that_wait_and_says_who_leads_if_it_knows()
     }
     let mut bench = settled(noop());
     bench.read(1, ReadMode::ReadIndex);
-    assert!(has(&bench.told(Input::SteppedDown), "read 1: ask someone else"));
+    assert!(has(&bench.step_described(Input::SteppedDown), "read 1: ask someone else"));
 }
 
 #[test]
 fn only_a_leader_answers_and_others_say_who_that_is() {
-    let mut bench = Bench::new(3, 2, 0, "");
+    let mut bench = NodeHarness::new(3, 2, 0, "");
     for mode in [ReadMode::ReadIndex, ReadMode::Lease] {
         assert_eq!(bench.read(1, mode), ["read 1: ask someone else"]);
     }
@@ -308,7 +309,7 @@ fn a_lease_that_was_not_earned_in_time_is_none_even_if_the_answers_come() {
 fn a_lease_ends_with_the_leadership() {
     let mut bench = settled(leases());
     ack(&mut bench, 3, 1);
-    let told = bench.told(Input::SteppedDown);
+    let told = bench.step_described(Input::SteppedDown);
     assert!(has(&told, "no lease timer A"), "{told:?}");
     assert_eq!(bench.read(1, ReadMode::Lease), ["read 1: ask someone else"]);
 }
@@ -320,7 +321,7 @@ fn a_restarted_voter_votes_for_nobody_before_a_shortest_election_timeout_has_pas
         [(true, true, false), (false, true, true), (false, false, true), (true, false, true)]
     {
         let options = Options { lease, stickiness, ..noop() };
-        let mut bench = Bench::of(options, Configuration::of_first(3), 2, "2");
+        let mut bench = NodeHarness::of(options, Configuration::of_first(3), 2, "2");
         bench.receive(2, 2, append((1, 2), "", 1));
         bench.crash();
         let told = bench.receive(3, 3, vote_request(2, 1));
@@ -336,13 +337,13 @@ fn a_restarted_voter_votes_for_nobody_before_a_shortest_election_timeout_has_pas
 
 // In a simulated cluster.
 
-fn value(text: &str) -> Outcome {
-    Outcome::Done(Output::Value(Some(text.into())))
+fn value(text: &str) -> RequestOutcome {
+    RequestOutcome::Done(KvOutput::Value(Some(text.into())))
 }
 
 /// Reads `x` in the given mode, starting at the given server, and waits for the outcome.
 #[track_caller]
-fn get(run: &mut Run, mode: ReadMode, to: u8) -> Outcome {
+fn get(run: &mut Run, mode: ReadMode, to: u8) -> RequestOutcome {
     let op = Op::Get { key: "x".into() };
     act(run, Action::Submit { op, to: Some(s(to)), mode: Some(mode), client: None });
     until(run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
@@ -356,7 +357,8 @@ fn swift(servers: u8) -> Setup {
     setup.options.stickiness = true;
     setup.options.lease = true;
     setup.options.election = TimerRange { min_us: 150_000, max_us: 155_000 };
-    setup.options.link = Link { latency: TimerRange { min_us: 1000, max_us: 1000 }, ..Link::default() };
+    setup.options.link =
+        LinkOptions { latency: TimerRange { min_us: 1000, max_us: 1000 }, ..LinkOptions::default() };
     setup.options.fsync = TimerRange { min_us: 100, max_us: 100 };
     setup
 }
@@ -364,7 +366,7 @@ fn swift(servers: u8) -> Setup {
 /// Returns a run in which S1 leads, and all servers have `x` = 1.
 fn with_x(setup: &Setup) -> Run {
     let mut run = state_with(setup, "S1:L1 / S2:F1 / S3:F1");
-    assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("x", "1")), RequestOutcome::Done(KvOutput::Done));
     wait(&mut run, 400);
     assert_eq!(leader(&run), Some(s(1)));
     run
@@ -443,7 +445,7 @@ fn lease_misses_a_write(mut run: Run) -> bool {
             return true;
         }
     }
-    assert!(second.is_some(), "another was to be elected\n{}", story(&run));
+    assert!(second.is_some(), "another was to be elected\n{}", recent_events(&run));
     false
 }
 
@@ -525,7 +527,7 @@ fn a_leader_that_was_paused_has_no_lease_when_it_goes_on_later() {
     wait(&mut run, 100);
     act(&mut run, Action::Resume { server: s(1) });
     until(&mut run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
-    assert_eq!(outcome(&run), Some(value("2")), "its lease ended long ago\n{}", story(&run));
+    assert_eq!(outcome(&run), Some(value("2")), "its lease ended long ago\n{}", recent_events(&run));
 }
 
 #[test]
@@ -545,7 +547,7 @@ fn an_election_by_hand_breaks_no_lease_that_its_server_has_confirmed() {
             let _ = run.act(Action::Propose { server: s(2), op: put("x", "2") });
         }
         let written = server(&run, 2).store.get("x") == Some("2");
-        assert!(!written || !reads_the_old(&run), "{}", story(&run));
+        assert!(!written || !reads_the_old(&run), "{}", recent_events(&run));
     }
 }
 
@@ -574,7 +576,7 @@ fn a_probing_follower_confirms_reads_like_any_other() {
     // With pipelining, a follower is probed with one request at a time. Heartbeat rounds must continue
     // meanwhile.
     let mut bench = settled(Options { window: 4, ..noop() });
-    assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Probe { sent: true });
+    assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Probe { sent: true });
     let told = bench.step(Input::ReadAsked(ReadId(1), ReadMode::ReadIndex));
     assert!(told.iter().any(|effect| matches!(effect, Effect::Send(message, _) if message.to == s(3))));
     let told = bench.receive(3, 2, of_round(1, appended(2, 0, 1, AppendOutcome::Mismatch { hint: None })));

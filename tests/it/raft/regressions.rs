@@ -2,13 +2,14 @@
 //! cites its report.
 
 use crate::common;
-use crate::common::node;
+use crate::common::node_effects;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::s;
-use node::{pre_vote, *};
+use node_effects::{pre_vote, *};
 use wavetank::raft::{
-    Body, Change, Configuration, Effect, Index, Input, Options, ReadMode, Refused, Role, Rule, Term, Timer,
+    ConfigChange, Configuration, Effect, Index, Input, MessageBody, Options, ReadMode, RefusalReason, Role,
+    Rule, Term, Timer,
 };
 
 // Elections.
@@ -20,12 +21,12 @@ use wavetank::raft::{
 fn a_server_that_is_terms_behind_counts_in_a_pre_vote_and_learns_the_term_from_a_refusal() {
     let options = Options { pre_vote: true, ..options() };
     // The lagging server receives a PreVote.
-    let mut behind = Bench::with(options, 3, 1, 0, "1");
+    let mut behind = NodeHarness::with(options, 3, 1, 0, "1");
     let effects = hear(&mut behind, 2, 5, pre_vote(6, 1, 1));
     assert_eq!(to(&effects, 2), [&pre_yes(6)]);
     assert_eq!(behind.state(), "F1 v0 1 c0", "what might be changes nothing");
     // The reply carries the old term, and still counts.
-    let mut ahead = Bench::with(options, 3, 5, 0, "1");
+    let mut ahead = NodeHarness::with(options, 3, 5, 0, "1");
     ahead.fire(Timer::Election);
     ahead.receive(2, 1, pre_yes(6));
     assert_eq!(ahead.state(), "C6 v1 1 c0");
@@ -42,7 +43,7 @@ fn a_server_that_is_terms_behind_counts_in_a_pre_vote_and_learns_the_term_from_a
 /// one refusal counted for ever.
 #[test]
 fn a_refusal_ends_with_the_round_in_which_it_was_given() {
-    let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
+    let mut bench = NodeHarness::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
     bench.fire(Timer::Election);
     bench.receive(2, 2, pre_yes(3));
     bench.sync_all();
@@ -62,7 +63,7 @@ fn a_refusal_ends_with_the_round_in_which_it_was_given() {
 /// pre-candidates they still considered their lost leader alive.
 #[test]
 fn who_asks_beforehand_has_given_up_its_leader_and_says_yes_to_another_who_asks() {
-    let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
+    let mut bench = NodeHarness::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
     bench.receive(2, 2, append((1, 1), "", 0));
     let effects = hear(&mut bench, 3, 2, pre_vote(3, 1, 1));
     assert_eq!(to(&effects, 3), [&pre_no(3)], "S2 is there");
@@ -76,7 +77,7 @@ fn who_asks_beforehand_has_given_up_its_leader_and_says_yes_to_another_who_asks(
 /// stepped down.
 #[test]
 fn a_leader_known_by_name_is_no_reason_to_refuse_only_a_recent_word_from_it_is() {
-    let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
+    let mut bench = NodeHarness::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
     let effects = hear(&mut bench, 2, 2, append((1, 1), "", 0));
     assert!(starts(&effects, Timer::Stickiness));
     bench.fire(Timer::Stickiness);
@@ -89,7 +90,7 @@ fn a_leader_known_by_name_is_no_reason_to_refuse_only_a_recent_word_from_it_is()
 /// servers from starting an election.
 #[test]
 fn a_yes_to_a_pre_vote_keeps_nobody_waiting() {
-    let mut bench = Bench::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
+    let mut bench = NodeHarness::with(Options { pre_vote: true, ..options() }, 3, 2, 0, "1");
     bench.sync_all();
     let before = bench.node.clone();
     for _ in 0..10 {
@@ -104,17 +105,17 @@ fn a_yes_to_a_pre_vote_keeps_nobody_waiting() {
 fn learners_keep_no_leader_in_office_and_confirm_no_read() {
     let options = Options { check_quorum: true, noop: true, ..options() };
     let mut bench = leader(options, "123+45", 1, &of_terms("1"));
-    beat(&mut bench, &[2, 4, 5]);
+    heartbeat_round(&mut bench, &[2, 4, 5]);
     assert_eq!(commit(&bench), 2);
     bench.fire(Timer::Quorum);
     assert!(bench.node.is_leader(), "S2 was heard");
     let effects = read(&mut bench, 1, ReadMode::ReadIndex);
-    assert_eq!(answered(&obey(&mut bench, 4, &effects)), NONE);
-    assert_eq!(answered(&obey(&mut bench, 5, &effects)), NONE);
-    beat(&mut bench, &[4, 5]);
+    assert_eq!(answered(&acknowledge_all(&mut bench, 4, &effects)), NONE);
+    assert_eq!(answered(&acknowledge_all(&mut bench, 5, &effects)), NONE);
+    heartbeat_round(&mut bench, &[4, 5]);
     let effects = bench.step(Input::Fired(Timer::Quorum));
     assert!(!bench.node.is_leader(), "no voter was");
-    assert_eq!(turned_away(&effects), [1]);
+    assert_eq!(refused_reads(&effects), [1]);
 }
 
 // Reads.
@@ -126,12 +127,16 @@ fn a_new_leader_answers_no_read_before_it_has_committed_an_entry_of_its_own() {
     let mut bench = leader(options(), "123", 2, &of_terms("12"));
     let effects = read(&mut bench, 1, ReadMode::ReadIndex);
     assert_eq!(answered(&effects), NONE);
-    assert_eq!(answered(&beat(&mut bench, &[2, 3])), NONE, "it leads, and does not know what is committed");
+    assert_eq!(
+        answered(&heartbeat_round(&mut bench, &[2, 3])),
+        NONE,
+        "it leads, and does not know what is committed"
+    );
     let effects = bench.step(Input::Proposed(vec![entry(3).payload]));
     assert_eq!(answered(&write_all(&mut bench)), NONE);
-    let effects = obey(&mut bench, 2, &effects);
+    let effects = acknowledge_all(&mut bench, 2, &effects);
     assert_eq!((commit(&bench), answered(&effects)), (3, vec![]), "now a majority has to confirm it");
-    assert_eq!(answered(&obey(&mut bench, 3, &effects)), [1]);
+    assert_eq!(answered(&acknowledge_all(&mut bench, 3, &effects)), [1]);
 }
 
 /// `etcd-io/etcd#11483`: a read that arrived too early was silently dropped, and its client waited for ever.
@@ -141,8 +146,8 @@ fn a_read_that_can_not_be_answered_is_refused_and_never_forgotten() {
     read(&mut bench, 1, ReadMode::ReadIndex);
     read(&mut bench, 2, ReadMode::Lease);
     let effects = hear(&mut bench, 2, 4, append((2, 2), "4", 0));
-    assert_eq!(turned_away(&effects), [1, 2]);
-    assert_eq!(turned_away(&read(&mut bench, 3, ReadMode::ReadIndex)), [3], "a follower says so at once");
+    assert_eq!(refused_reads(&effects), [1, 2]);
+    assert_eq!(refused_reads(&read(&mut bench, 3, ReadMode::ReadIndex)), [3], "a follower says so at once");
 }
 
 /// `etcd-io/raft#105`: a cluster's only voter restarted, lost its commitIndex, and served stale reads, since
@@ -164,16 +169,16 @@ fn a_lone_voter_that_was_restarted_commits_before_it_answers_reads() {
 fn a_leader_that_has_told_another_to_stand_has_no_lease_any_more_whatever_comes_of_it() {
     let options = Options { lease: true, stickiness: true, noop: true, ..options() };
     let mut bench = leader(options, "123", 1, &of_terms("1"));
-    beat(&mut bench, &[2, 3]);
-    beat(&mut bench, &[2, 3]);
+    heartbeat_round(&mut bench, &[2, 3]);
+    heartbeat_round(&mut bench, &[2, 3]);
     assert_eq!(answered(&read(&mut bench, 1, ReadMode::Lease)), [1]);
-    assert!(told_to_stand(&ask_transfer(&mut bench, 2), 2));
+    assert!(sends_timeout_now(&ask_transfer(&mut bench, 2), 2));
     assert_eq!(answered(&read(&mut bench, 2, ReadMode::Lease)), NONE);
     bench.fire(Timer::Transfer);
     assert_eq!(bench.node.transferring(), None, "S2 did not stand in time; it may do so yet");
-    beat(&mut bench, &[2, 3]);
+    heartbeat_round(&mut bench, &[2, 3]);
     assert_eq!(answered(&read(&mut bench, 3, ReadMode::Lease)), NONE, "only if a majority says so");
-    assert_eq!(answered(&beat(&mut bench, &[2])), [3]);
+    assert_eq!(answered(&heartbeat_round(&mut bench, &[2])), [3]);
 }
 
 // Leadership transfer.
@@ -184,17 +189,17 @@ fn a_leader_that_has_told_another_to_stand_has_no_lease_any_more_whatever_comes_
 fn leadership_goes_to_voters_only() {
     let options = Options { noop: true, ..options() };
     let mut bench = leader(options, "123+4", 1, &of_terms("1"));
-    beat(&mut bench, &[2, 3, 4]);
-    let no_vote = |n| Some(Refused::NoVoter { server: s(n) });
+    heartbeat_round(&mut bench, &[2, 3, 4]);
+    let no_vote = |n| Some(RefusalReason::NoVoter { server: s(n) });
     assert_eq!(refusal(&ask_transfer(&mut bench, 4)), no_vote(4));
     assert_eq!(refusal(&ask_transfer(&mut bench, 9)), no_vote(9));
-    assert_eq!(refusal(&ask_transfer(&mut bench, 1)), Some(Refused::Leads));
-    ask_change(&mut bench, Change::Learner(s(3)));
+    assert_eq!(refusal(&ask_transfer(&mut bench, 1)), Some(RefusalReason::Leads));
+    ask_change(&mut bench, ConfigChange::Learner(s(3)));
     assert_eq!(refusal(&ask_transfer(&mut bench, 3)), no_vote(3), "though that is not committed yet");
     // A learner ignores TimeoutNow.
     let mut learner = node(options, "23+1", 2, &of_terms("1"));
     learner.receive(2, 2, append((1, 1), "", 1));
-    learner.receive(2, 2, Body::TimeoutNow);
+    learner.receive(2, 2, MessageBody::TimeoutNow);
     assert_eq!(learner.state(), "F2 v0 1 c1");
 }
 
@@ -203,13 +208,13 @@ fn leadership_goes_to_voters_only() {
 #[test]
 fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_included() {
     let mut bench = leader(Options { noop: true, ..options() }, "12+3", 1, &of_terms("1"));
-    beat(&mut bench, &[2, 3]);
-    let effects = ask_change(&mut bench, Change::Add(s(3)));
+    heartbeat_round(&mut bench, &[2, 3]);
+    let effects = ask_change(&mut bench, ConfigChange::Add(s(3)));
     write_all(&mut bench);
-    obey(&mut bench, 2, &effects);
+    acknowledge_all(&mut bench, 2, &effects);
     assert_eq!(commit(&bench), 3, "S3 is a voter, and does not know");
-    assert!(!told_to_stand(&ask_transfer(&mut bench, 3), 3));
-    assert!(told_to_stand(&obey(&mut bench, 3, &effects), 3));
+    assert!(!sends_timeout_now(&ask_transfer(&mut bench, 3), 3));
+    assert!(sends_timeout_now(&acknowledge_all(&mut bench, 3, &effects), 3));
 }
 
 /// `hashicorp/raft#487`: a leader kept accepting commands during a transfer. The target's log never caught
@@ -217,15 +222,15 @@ fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_in
 #[test]
 fn a_leader_that_hands_over_takes_no_commands_until_it_is_over() {
     let mut bench = leader(Options { noop: true, ..options() }, "123", 1, &of_terms("1"));
-    beat(&mut bench, &[2]);
-    assert!(!told_to_stand(&ask_transfer(&mut bench, 3), 3), "S3 lacks something");
+    heartbeat_round(&mut bench, &[2]);
+    assert!(!sends_timeout_now(&ask_transfer(&mut bench, 3), 3), "S3 lacks something");
     assert!(!accepts(&mut bench));
     assert_eq!(bench.log(), "12");
-    let effects = beat(&mut bench, &[3]);
-    assert!(told_to_stand(&effects, 3));
+    let effects = heartbeat_round(&mut bench, &[3]);
+    assert!(sends_timeout_now(&effects, 3));
     assert!(!accepts(&mut bench), "not now either: S3 could not win");
     let mut elected = bench.clone();
-    let flagged = Body::RequestVote { last_index: Index(2), last_term: Term(2), transfer: true };
+    let flagged = MessageBody::RequestVote { last_index: Index(2), last_term: Term(2), transfer: true };
     elected.receive(3, 3, flagged);
     assert_eq!(elected.state(), "F3 v3 12 c2", "it votes for S3");
     bench.fire(Timer::Transfer);
@@ -260,7 +265,7 @@ fn whoever_stands_counts_by_the_configuration_in_its_log_committed_or_not() {
             bench.crash();
         }
         let effects = if told {
-            hear(&mut bench, 2, 1, Body::TimeoutNow)
+            hear(&mut bench, 2, 1, MessageBody::TimeoutNow)
         } else {
             bench.step(Input::Fired(Timer::Election))
         };
@@ -278,10 +283,10 @@ fn whoever_stands_counts_by_the_configuration_in_its_log_committed_or_not() {
 #[test]
 fn a_vote_is_kept_when_the_leader_of_its_term_is_heard() {
     let refused = || append((7, 7), "", 0);
-    let snapshot = || common::bench::piece((3, 1), Configuration::of_first(3), 0..2, false);
+    let snapshot = || common::node_harness::snapshot_chunk((3, 1), Configuration::of_first(3), 0..2, false);
     for heard in [append((1, 1), "", 0), append((1, 1), "2", 0), refused(), snapshot()] {
         for (kept, state) in [(true, "F2 v2"), (false, "F2 v0")] {
-            let mut bench = Bench::new(3, 2, 2, "1");
+            let mut bench = NodeHarness::new(3, 2, 2, "1");
             bench.rules = bench.rules.set(Rule::VoteKeptWithinTerm, kept);
             for _ in 0..2 {
                 bench.receive(2, 2, heard.clone());
@@ -302,7 +307,7 @@ fn a_vote_is_kept_when_the_leader_of_its_term_is_heard() {
 #[test]
 fn a_vote_that_arrives_twice_counts_once_and_with_the_rule_off_twice() {
     for (once, leads) in [(true, false), (false, true)] {
-        let mut bench = Bench::candidate(5, 2, "1");
+        let mut bench = NodeHarness::candidate(5, 2, "1");
         bench.rules = bench.rules.set(Rule::CountVotesOnce, once);
         bench.receive(2, 2, vote(2, true));
         bench.receive(2, 2, vote(2, true));
@@ -320,7 +325,7 @@ fn a_pre_vote_is_granted_only_to_a_log_that_is_up_to_date() {
         (Rule::PreVoteLogUpToDate, false, true),
         (Rule::LogUpToDate, false, true),
     ] {
-        let mut bench = Bench::with(options, 3, 1, 0, "11");
+        let mut bench = NodeHarness::with(options, 3, 1, 0, "11");
         bench.rules = bench.rules.set(rule, on);
         let effects = hear(&mut bench, 2, 1, pre_vote(2, 1, 1));
         let expected = if granted { pre_yes(2) } else { pre_no(2) };

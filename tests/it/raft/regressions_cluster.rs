@@ -1,17 +1,17 @@
 //! Regression tests for other implementations' bugs that need a whole cluster. Each test cites its report.
 
 use crate::common;
-use crate::common::lab;
+use crate::common::cluster_scenarios;
 
+use cluster_scenarios::*;
 use common::*;
-use lab::*;
-use wavetank::raft::{Change, ServerSet, Term, Timer};
-use wavetank::sim::{Action, Options, Setup};
+use wavetank::raft::{ConfigChange, ServerSet, Term, Timer};
+use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 /// Returns a cluster in which S1 leads and has committed an entry of its own term.
-fn settled(servers: u8, options: Options) -> Run {
-    let mut run = run_of(&Setup { options: Options { noop: true, ..options }, ..Setup::new(servers, 1) });
+fn settled(servers: u8, options: SimOptions) -> Run {
+    let mut run = run_of(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(servers, 1) });
     elect(&mut run, 1);
     until(&mut run, 500, "its first entry is committed everywhere", |run| {
         (1..=servers).all(|n| commit(run, n) == 1)
@@ -30,7 +30,7 @@ fn silent(run: &Run, n: u8) -> bool {
 /// and neither learned of the other's term.
 #[test]
 fn the_longer_log_and_the_higher_term_find_together_in_pre_votes() {
-    let setup = Setup { options: Options { pre_vote: true, ..Options::default() }, ..Setup::new(3, 1) };
+    let setup = Setup { options: SimOptions { pre_vote: true, ..SimOptions::default() }, ..Setup::new(3, 1) };
     let mut run = state_with(&setup, "S1:x5 155 / S2:F5 155 / S3:F7 1");
     until(&mut run, 3000, "S2 leads", |run| leader(run) == Some(s(2)));
     assert!(term(&run, 2) > Term(7));
@@ -43,7 +43,7 @@ fn the_longer_log_and_the_higher_term_find_together_in_pre_votes() {
 /// old: it was out for good.
 #[test]
 fn a_server_with_a_higher_term_is_heard_though_nobody_heeds_its_vote_requests() {
-    let mut run = settled(3, Options { stickiness: true, check_quorum: true, ..Options::default() });
+    let mut run = settled(3, SimOptions { stickiness: true, check_quorum: true, ..SimOptions::default() });
     cut_off(&mut run, set("3"));
     wait(&mut run, 3000);
     let far = term(&run, 3);
@@ -55,7 +55,7 @@ fn a_server_with_a_higher_term_is_heard_though_nobody_heeds_its_vote_requests() 
     let elected = term(&run, 1);
     wait(&mut run, 3000);
     assert!((1..=3).all(|n| term(&run, n) == elected), "and that is the end of it");
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 /// `etcd-io/etcd#9586`: the leader was cut off, both followers asked for pre-votes at the same moment, and
@@ -63,8 +63,10 @@ fn a_server_with_a_higher_term_is_heard_though_nobody_heeds_its_vote_requests() 
 #[test]
 fn followers_that_time_out_together_elect_one_of_themselves() {
     for stickiness in [false, true] {
-        let mut run =
-            settled(3, Options { pre_vote: true, check_quorum: true, stickiness, ..Options::default() });
+        let mut run = settled(
+            3,
+            SimOptions { pre_vote: true, check_quorum: true, stickiness, ..SimOptions::default() },
+        );
         cut_off(&mut run, set("1"));
         for n in [2, 3] {
             act(&mut run, Action::Fire { server: s(n), timer: Timer::Election });
@@ -80,7 +82,7 @@ fn followers_that_time_out_together_elect_one_of_themselves() {
 #[test]
 fn with_pre_votes_a_server_that_was_cut_off_comes_back_without_a_stir() {
     for pre_vote in [false, true] {
-        let mut run = settled(3, Options { pre_vote, ..Options::default() });
+        let mut run = settled(3, SimOptions { pre_vote, ..SimOptions::default() });
         cut_off(&mut run, set("3"));
         wait(&mut run, 5000);
         assert_eq!(term(&run, 3) == Term(1), pre_vote);
@@ -95,9 +97,9 @@ fn with_pre_votes_a_server_that_was_cut_off_comes_back_without_a_stir() {
 /// the next election.
 #[test]
 fn a_transfer_that_fails_costs_an_election_timeout_and_no_election() {
-    let mut run = settled(3, Options::default());
+    let mut run = settled(3, SimOptions::default());
     cut_off(&mut run, set("2"));
-    hand_over(&mut run, s(2));
+    transfer_leadership(&mut run, s(2));
     assert_eq!(server(&run, 1).node.transferring(), Some(s(2)));
     let asked_us = run.world().now_us();
     submit(&mut run, put("x", "1"));
@@ -113,8 +115,8 @@ fn a_transfer_that_fails_costs_an_election_timeout_and_no_election() {
 /// The other had not learnt of the commit, and still needed both servers for a majority.
 #[test]
 fn of_two_servers_the_one_that_stays_can_go_on_as_soon_as_the_other_is_removed() {
-    let mut run = settled(2, Options::default());
-    reconfigure(&mut run, Change::Remove(s(1)));
+    let mut run = settled(2, SimOptions::default());
+    reconfigure(&mut run, ConfigChange::Remove(s(1)));
     until(&mut run, 200, "S1 knows that it is removed", |run| commit(run, 1) == 2);
     crash(&mut run, 1);
     assert_eq!(commit(&run, 2), 1, "S2 does not know");
@@ -131,14 +133,14 @@ fn of_two_servers_the_one_that_stays_can_go_on_as_soon_as_the_other_is_removed()
 #[test]
 fn a_leader_that_is_to_be_removed_may_be_needed_once_more() {
     for joint in [false, true] {
-        let mut run = settled(2, Options { pre_vote: true, ..Options::default() });
+        let mut run = settled(2, SimOptions { pre_vote: true, ..SimOptions::default() });
         if joint {
-            let change = Change::Joint { voters: set("2"), learners: set(""), manual: true };
+            let change = ConfigChange::Joint { voters: set("2"), learners: set(""), manual: true };
             reconfigure(&mut run, change);
             until(&mut run, 500, "both know of the joint one", |run| (1..=2).all(|n| commit(run, n) == 2));
         }
         act(&mut run, Action::Cut { from: s(1), to: s(2) });
-        reconfigure(&mut run, if joint { Change::Leave } else { Change::Remove(s(1)) });
+        reconfigure(&mut run, if joint { ConfigChange::Leave } else { ConfigChange::Remove(s(1)) });
         wait(&mut run, 20);
         crash(&mut run, 1);
         assert!(log(&run, 1).len() > log(&run, 2).len(), "S1 alone has the last entry");
@@ -148,7 +150,7 @@ fn a_leader_that_is_to_be_removed_may_be_needed_once_more() {
             leader(run) == Some(s(2)) && !server(run, 1).node.is_leader()
         });
         agree(&mut run, 1);
-        assert!(all_go_by(&run, set("2"), "2", ""));
+        assert!(all_use_configuration(&run, set("2"), "2", ""));
         assert_eq!(broken(&run), []);
     }
 }
@@ -157,20 +159,24 @@ fn a_leader_that_is_to_be_removed_may_be_needed_once_more() {
 /// vote, since learners have none, and without it there was no majority.
 #[test]
 fn a_learner_gives_its_vote_to_whoever_takes_it_for_a_voter() {
-    let mut run = settled(3, Options::default());
+    let mut run = settled(3, SimOptions::default());
     for n in [4, 5] {
         boot(&mut run, n);
-        reconfigure(&mut run, Change::Learner(s(n)));
+        reconfigure(&mut run, ConfigChange::Learner(s(n)));
         let all = ServerSet::first(n);
-        until(&mut run, 1000, "it is a learner", |run| all_go_by(run, all, "123", &"45"[..n as usize - 3]));
+        until(&mut run, 1000, "it is a learner", |run| {
+            all_use_configuration(run, all, "123", &"45"[..n as usize - 3])
+        });
     }
     act(&mut run, Action::Partition { groups: vec![set("1235"), set("4")] });
     for (n, voters) in [(4, "1234"), (5, "12345")] {
-        reconfigure(&mut run, Change::Add(s(n)));
+        reconfigure(&mut run, ConfigChange::Add(s(n)));
         let learners = if n == 4 { "5" } else { "" };
-        until(&mut run, 1000, "it is a voter", |run| all_go_by(run, set("1235"), voters, learners));
+        until(&mut run, 1000, "it is a voter", |run| {
+            all_use_configuration(run, set("1235"), voters, learners)
+        });
     }
-    assert!(all_go_by(&run, set("4"), "123", "45"), "S4 has not heard of it");
+    assert!(all_use_configuration(&run, set("4"), "123", "45"), "S4 has not heard of it");
     crash(&mut run, 1);
     crash(&mut run, 2);
     connect_all(&mut run);
@@ -178,8 +184,8 @@ fn a_learner_gives_its_vote_to_whoever_takes_it_for_a_voter() {
         leader(run).is_some_and(|leader| set("35").contains(leader))
     });
     agree(&mut run, 3);
-    assert!(all_go_by(&run, set("345"), "12345", ""));
-    comes_together(&mut run);
+    assert!(all_use_configuration(&run, set("345"), "12345", ""));
+    assert_converges(&mut run);
 }
 
 /// `etcd-io/raft#77`: the heartbeats of a leader that had removed itself kept the others from electing
@@ -187,15 +193,15 @@ fn a_learner_gives_its_vote_to_whoever_takes_it_for_a_voter() {
 #[test]
 fn a_cluster_goes_on_without_the_leader_that_has_removed_itself() {
     for pre_vote in [false, true] {
-        let mut run = settled(3, Options { pre_vote, stickiness: pre_vote, ..Options::default() });
-        reconfigure(&mut run, Change::Remove(s(1)));
+        let mut run = settled(3, SimOptions { pre_vote, stickiness: pre_vote, ..SimOptions::default() });
+        reconfigure(&mut run, ConfigChange::Remove(s(1)));
         until(&mut run, 2000, "another leads", |run| leader_of(run, set("23")).is_some());
         assert!(silent(&run, 1));
         agree(&mut run, 2);
         let elected = term(&run, 2);
         wait(&mut run, 5000);
         assert_eq!(term(&run, 2), elected, "S1 does not disturb them");
-        assert!(all_go_by(&run, set("23"), "23", ""));
+        assert!(all_use_configuration(&run, set("23"), "23", ""));
         assert_eq!(broken(&run), []);
     }
 }
@@ -204,25 +210,25 @@ fn a_cluster_goes_on_without_the_leader_that_has_removed_itself() {
 /// added back as a learner, its term deposed one leader after another.
 #[test]
 fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one_election() {
-    let mut run = settled(3, Options { stickiness: true, check_quorum: true, ..Options::default() });
+    let mut run = settled(3, SimOptions { stickiness: true, check_quorum: true, ..SimOptions::default() });
     cut_off(&mut run, set("3"));
-    reconfigure(&mut run, Change::Remove(s(3)));
-    until(&mut run, 1000, "S3 is removed", |run| all_go_by(run, set("12"), "12", ""));
+    reconfigure(&mut run, ConfigChange::Remove(s(3)));
+    until(&mut run, 1000, "S3 is removed", |run| all_use_configuration(run, set("12"), "12", ""));
     wait(&mut run, 5000);
     let far = term(&run, 3);
     assert!(far > Term(10) && term(&run, 1) == Term(1));
     connect_all(&mut run);
     wait(&mut run, 3000);
     assert_eq!((leader(&run), term(&run, 2)), (Some(s(1)), Term(1)), "nobody heeds it");
-    reconfigure(&mut run, Change::Learner(s(3)));
+    reconfigure(&mut run, ConfigChange::Learner(s(3)));
     until(&mut run, 3000, "all go by the same configuration", |run| {
-        leader_of(run, set("12")).is_some() && all_go_by(run, set("123"), "12", "3")
+        leader_of(run, set("12")).is_some() && all_use_configuration(run, set("123"), "12", "3")
     });
     let after = term(&run, 1);
     assert!(after > far, "its term had to be passed");
     wait(&mut run, 5000);
     assert!((1..=3).all(|n| term(&run, n) == after), "once is enough");
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 /// `databendlabs/openraft#808`: a dead server could not be removed while the leader was trying to send it a
@@ -230,31 +236,31 @@ fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one
 #[test]
 fn a_server_that_is_gone_can_be_done_without_whatever_the_leader_is_sending_it() {
     // A member that needs a snapshot.
-    let mut run = settled(3, Options { snapshot_every: 5, window: 4, ..Options::default() });
+    let mut run = settled(3, SimOptions { snapshot_every: 5, window: 4, ..SimOptions::default() });
     crash(&mut run, 3);
     for _ in 0..10 {
         agree(&mut run, 2);
     }
     assert!(server(&run, 1).node.log().base_index().0 > commit(&run, 3), "S3 would need a snapshot");
-    reconfigure(&mut run, Change::Remove(s(3)));
-    until(&mut run, 500, "it is removed", |run| all_go_by(run, set("12"), "12", ""));
+    reconfigure(&mut run, ConfigChange::Remove(s(3)));
+    until(&mut run, 500, "it is removed", |run| all_use_configuration(run, set("12"), "12", ""));
     agree(&mut run, 2);
     // A newcomer that was to catch up first, and never answers.
-    let mut run = settled(3, Options { catch_up_rounds: 5, ..Options::default() });
+    let mut run = settled(3, SimOptions { catch_up_rounds: 5, ..SimOptions::default() });
     boot(&mut run, 4);
     crash(&mut run, 4);
-    reconfigure(&mut run, Change::Add(s(4)));
-    until(&mut run, 500, "it is a learner", |run| all_go_by(run, set("123"), "123", "4"));
-    reconfigure(&mut run, Change::Remove(s(4)));
-    until(&mut run, 500, "it is not even that", |run| all_go_by(run, set("123"), "123", ""));
-    reconfigure(&mut run, Change::Add(s(4)));
+    reconfigure(&mut run, ConfigChange::Add(s(4)));
+    until(&mut run, 500, "it is a learner", |run| all_use_configuration(run, set("123"), "123", "4"));
+    reconfigure(&mut run, ConfigChange::Remove(s(4)));
+    until(&mut run, 500, "it is not even that", |run| all_use_configuration(run, set("123"), "123", ""));
+    reconfigure(&mut run, ConfigChange::Add(s(4)));
     wait(&mut run, 3000);
-    assert!(all_go_by(&run, set("123"), "123", "4"), "it is given up, and remains a learner");
-    reconfigure(&mut run, Change::Remove(s(3)));
-    until(&mut run, 500, "others can be removed", |run| all_go_by(run, set("12"), "12", "4"));
+    assert!(all_use_configuration(&run, set("123"), "123", "4"), "it is given up, and remains a learner");
+    reconfigure(&mut run, ConfigChange::Remove(s(3)));
+    until(&mut run, 500, "others can be removed", |run| all_use_configuration(run, set("12"), "12", "4"));
     // The new server finally starts.
     restart(&mut run, 4);
-    reconfigure(&mut run, Change::Add(s(4)));
-    until(&mut run, 3000, "it is a voter", |run| all_go_by(run, set("124"), "124", ""));
+    reconfigure(&mut run, ConfigChange::Add(s(4)));
+    until(&mut run, 3000, "it is a voter", |run| all_use_configuration(run, set("124"), "124", ""));
     assert_eq!(broken(&run), []);
 }

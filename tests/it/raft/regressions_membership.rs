@@ -1,20 +1,21 @@
 //! Regression tests for other implementations' bugs in membership changes. Each test cites its report.
 
 use crate::common;
-use crate::common::node;
+use crate::common::node_effects;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::{s, set};
-use node::*;
+use node_effects::*;
 use wavetank::raft::{
-    Body, Change, Configuration, Effect, Entry, Index, Input, Options, Payload, Refused, Timer,
+    ConfigChange, Configuration, Effect, Entry, Index, Input, MessageBody, Options, Payload, RefusalReason,
+    Timer,
 };
 
 /// A leader that has committed an entry of its own term: S1, with S2's help.
-fn settled(options: Options, configuration: &str, peers: &[u8]) -> Bench {
+fn settled(options: Options, configuration: &str, peers: &[u8]) -> NodeHarness {
     let mut bench = leader(Options { noop: true, ..options }, configuration, 1, &of_terms("1"));
-    beat(&mut bench, peers);
-    beat(&mut bench, peers);
+    heartbeat_round(&mut bench, peers);
+    heartbeat_round(&mut bench, peers);
     assert_eq!(commit(&bench), 2);
     bench
 }
@@ -23,7 +24,7 @@ fn settled(options: Options, configuration: &str, peers: &[u8]) -> Bench {
 fn configurations(effects: &[Effect], peer: u8) -> Vec<Configuration> {
     let bodies = to(effects, peer).into_iter();
     let entries = bodies.filter_map(|body| match body {
-        Body::AppendEntries { entries, .. } => Some(entries.iter()),
+        MessageBody::AppendEntries { entries, .. } => Some(entries.iter()),
         _ => None,
     });
     let of_entry = |entry: &Entry| match entry.payload {
@@ -41,7 +42,7 @@ fn a_removal_commits_what_everyone_who_is_left_has_stored() {
     assert!(accepts(&mut bench) && accepts(&mut bench));
     bench.sync_all();
     assert_eq!(commit(&bench), 2, "S2 has gone");
-    ask_change(&mut bench, Change::Remove(s(2)));
+    ask_change(&mut bench, ConfigChange::Remove(s(2)));
     write_all(&mut bench);
     assert_eq!(commit(&bench), 5);
 }
@@ -51,11 +52,11 @@ fn a_removal_commits_what_everyone_who_is_left_has_stored() {
 #[test]
 fn a_lone_voter_does_not_commit_alone_what_makes_them_two() {
     let mut bench = settled(options(), "1", &[]);
-    let effects = ask_change(&mut bench, Change::Add(s(2)));
+    let effects = ask_change(&mut bench, ConfigChange::Add(s(2)));
     assert!(accepts(&mut bench));
     write_all(&mut bench);
     assert_eq!(commit(&bench), 2);
-    obey(&mut bench, 2, &effects);
+    acknowledge_all(&mut bench, 2, &effects);
     assert_eq!(commit(&bench), 3, "with S2 it is committed");
 }
 
@@ -66,15 +67,19 @@ fn a_promotion_forgets_nothing_about_anybody() {
     let mut bench = settled(options(), "1+23", &[2, 3]);
     let known = (bench.progress(2), bench.progress(3));
     assert_eq!(known, ((3, 2), (3, 2)));
-    for (change, after) in [(Change::Add(s(2)), "12+3"), (Change::Learner(s(2)), "1+23")] {
+    for (change, after) in [(ConfigChange::Add(s(2)), "12+3"), (ConfigChange::Learner(s(2)), "1+23")] {
         let (two, three) = (bench.progress(2), bench.progress(3));
         let effects = ask_change(&mut bench, change);
         assert_eq!(*bench.node.configuration(), members(after));
         assert_eq!((bench.progress(2).1, bench.progress(3).1), (two.1, three.1));
-        assert_eq!((carried(&effects, 2), carried(&effects, 3)), (1, 1), "and they are told the same");
+        assert_eq!(
+            (entries_sent(&effects, 2), entries_sent(&effects, 3)),
+            (1, 1),
+            "and they are told the same"
+        );
         write_all(&mut bench);
-        obey(&mut bench, 2, &effects);
-        obey(&mut bench, 3, &effects);
+        acknowledge_all(&mut bench, 2, &effects);
+        acknowledge_all(&mut bench, 3, &effects);
         assert_eq!(bench.node.commit(), bench.node.log().last_index());
     }
 }
@@ -84,15 +89,15 @@ fn a_promotion_forgets_nothing_about_anybody() {
 #[test]
 fn a_second_change_is_refused_with_a_reason_and_taken_when_the_first_is_committed() {
     let mut bench = settled(options(), "123", &[2, 3]);
-    let first = ask_change(&mut bench, Change::Add(s(4)));
-    let under_way = Refused::ChangeUnderWay { index: Index(3) };
-    assert_eq!(refusal(&ask_change(&mut bench, Change::Remove(s(1)))), Some(under_way));
+    let first = ask_change(&mut bench, ConfigChange::Add(s(4)));
+    let under_way = RefusalReason::ChangeUnderWay { index: Index(3) };
+    assert_eq!(refusal(&ask_change(&mut bench, ConfigChange::Remove(s(1)))), Some(under_way));
     assert_eq!(bench.log(), "122", "nothing is in the log for it");
     write_all(&mut bench);
-    obey(&mut bench, 2, &first);
-    assert_eq!(refusal(&ask_change(&mut bench, Change::Remove(s(3)))), Some(under_way), "two of four");
-    obey(&mut bench, 3, &first);
-    assert_eq!(refusal(&ask_change(&mut bench, Change::Remove(s(3)))), None);
+    acknowledge_all(&mut bench, 2, &first);
+    assert_eq!(refusal(&ask_change(&mut bench, ConfigChange::Remove(s(3)))), Some(under_way), "two of four");
+    acknowledge_all(&mut bench, 3, &first);
+    assert_eq!(refusal(&ask_change(&mut bench, ConfigChange::Remove(s(3)))), None);
     assert_eq!(*bench.node.configuration(), members("124"));
 }
 
@@ -102,22 +107,22 @@ fn a_second_change_is_refused_with_a_reason_and_taken_when_the_first_is_committe
 fn the_way_out_of_a_joint_configuration_is_sent_as_soon_as_it_is_open() {
     let mut bench = settled(options(), "123", &[2, 3]);
     let voters = set("124");
-    let joint = Change::Joint { voters, learners: set(""), manual: false };
+    let joint = ConfigChange::Joint { voters, learners: set(""), manual: false };
     let effects = ask_change(&mut bench, joint);
     assert_eq!(bench.node.configuration().outgoing, set("123"));
     write_all(&mut bench);
-    let then = obey(&mut bench, 2, &effects);
+    let then = acknowledge_all(&mut bench, 2, &effects);
     assert_eq!(commit(&bench), 3, "S1 and S2 are a majority of 123 and of 124");
     for peer in [2, 4] {
         assert_eq!(configurations(&then, peer).last(), Some(&members("124")), "{then:?}");
     }
     // With a manual joint change, the leader does not append C_new by itself.
     let mut bench = settled(options(), "123", &[2, 3]);
-    let effects = ask_change(&mut bench, Change::Joint { voters, learners: set(""), manual: true });
+    let effects = ask_change(&mut bench, ConfigChange::Joint { voters, learners: set(""), manual: true });
     write_all(&mut bench);
-    let then = obey(&mut bench, 2, &effects);
+    let then = acknowledge_all(&mut bench, 2, &effects);
     assert_eq!((commit(&bench), configurations(&then, 2)), (3, vec![]));
-    assert_eq!(refusal(&ask_change(&mut bench, Change::Leave)), None);
+    assert_eq!(refusal(&ask_change(&mut bench, ConfigChange::Leave)), None);
     assert_eq!(*bench.node.configuration(), members("124"));
 }
 
@@ -135,11 +140,11 @@ fn a_new_leader_takes_the_second_step_of_a_joint_change() {
         bench.receive(3, 1, append((2, 1), "", if knows { 2 } else { 0 }));
         bench.sync_all();
         elect(&mut bench);
-        beat(&mut bench, &[2]);
-        let then = beat(&mut bench, &[2]);
+        heartbeat_round(&mut bench, &[2]);
+        let then = heartbeat_round(&mut bench, &[2]);
         assert_eq!(*bench.node.configuration(), members("124"), "knows: {knows}");
         write_all(&mut bench);
-        beat(&mut bench, &[2]);
+        heartbeat_round(&mut bench, &[2]);
         assert_eq!(bench.node.commit(), bench.node.log().last_index(), "{then:?}");
     }
 }
@@ -190,19 +195,19 @@ fn with_a_snapshot_the_configuration_of_its_own_point_is_kept_and_can_be_gone_ba
 /// with its heartbeats, so that nobody else was elected, and took no commands.
 #[test]
 fn a_leader_that_has_removed_itself_leads_until_that_is_committed_and_then_falls_silent() {
-    for (change, after) in [(Change::Remove(s(1)), "23"), (Change::Learner(s(1)), "23+1")] {
+    for (change, after) in [(ConfigChange::Remove(s(1)), "23"), (ConfigChange::Learner(s(1)), "23+1")] {
         let mut bench = settled(options(), "123", &[2, 3]);
         let effects = ask_change(&mut bench, change);
         assert_eq!(*bench.node.configuration(), members(after));
         write_all(&mut bench);
-        obey(&mut bench, 2, &effects);
+        acknowledge_all(&mut bench, 2, &effects);
         assert!(bench.node.is_leader() && commit(&bench) == 2, "its own copy does not count");
-        let then = obey(&mut bench, 3, &effects);
+        let then = acknowledge_all(&mut bench, 3, &effects);
         assert_eq!(commit(&bench), 3);
         assert!(!bench.node.is_leader());
         assert!(then.contains(&Effect::CancelTimer(Timer::Heartbeat)));
-        assert!(!speaks(&bench.step(Input::Fired(Timer::Heartbeat))));
-        assert!(!speaks(&bench.step(Input::Fired(Timer::Election))), "nor does it stand again");
+        assert!(!sends_any(&bench.step(Input::Fired(Timer::Heartbeat))));
+        assert!(!sends_any(&bench.step(Input::Fired(Timer::Election))), "nor does it stand again");
     }
 }
 
@@ -230,6 +235,6 @@ fn whoever_votes_in_a_configuration_that_may_be_in_force_stands() {
         bench.receive(2, 1, append((log.len() as u64, 1), "", number(row[0])));
         bench.sync_all();
         let effects = bench.step(Input::Fired(Timer::Election));
-        assert_eq!(speaks(&effects), row[2] == "yes", "{row:?}: {effects:?}");
+        assert_eq!(sends_any(&effects), row[2] == "yes", "{row:?}: {effects:?}");
     }
 }

@@ -3,13 +3,13 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
 use wavetank::raft::{
-    AppendOutcome, Backtracking, Body, Change, Configuration, ConflictHint, Effect, Index, Input, Mode,
-    Options, SnapshotOutcome, Term, Timer, TimerRange,
+    AppendOutcome, Backtracking, ConfigChange, Configuration, ConflictHint, Effect, Index, Input,
+    MessageBody, Options, ReplicationMode, SnapshotOutcome, Term, Timer, TimerRange,
 };
-use wavetank::sim::{Action, Content, Endpoint, Link, Setup, What};
+use wavetank::sim::{Action, Endpoint, EventKind, LinkOptions, PacketContent, Setup};
 use wavetank::timeline::Run;
 
 fn three() -> Configuration {
@@ -17,15 +17,15 @@ fn three() -> Configuration {
 }
 
 /// S1 as a follower of S2 in term 2, with this log and commitIndex.
-fn follower(log: &str, commit: u64) -> Bench {
-    let mut bench = Bench::new(3, 2, 0, log);
+fn follower(log: &str, commit: u64) -> NodeHarness {
+    let mut bench = NodeHarness::new(3, 2, 0, log);
     bench.receive(2, 2, append((commit, 2), "", commit));
     assert_eq!(bench.node.commit(), Index(commit));
     bench
 }
 
 /// The first and the last index of the log, and what the snapshot covers.
-fn extent(bench: &Bench) -> (u64, u64, u64) {
+fn extent(bench: &NodeHarness) -> (u64, u64, u64) {
     let log = bench.node.log();
     let snapshot = bench.node.snapshot().map_or(0, |snapshot| snapshot.index.0);
     (log.first_index().0, log.last_index().0, snapshot)
@@ -36,7 +36,7 @@ fn extent(bench: &Bench) -> (u64, u64, u64) {
 #[test]
 fn a_snapshot_is_wanted_when_so_many_entries_were_applied_since_the_last() {
     let options = Options { snapshot_every: 3, ..options() };
-    let mut bench = Bench::with(options, 3, 2, 0, "222222");
+    let mut bench = NodeHarness::with(options, 3, 2, 0, "222222");
     let wanted = |told: Vec<String>| told.iter().any(|effect| effect == "take a snapshot");
     assert!(!wanted(bench.receive(2, 2, append((6, 2), "", 2))));
     assert!(wanted(bench.receive(2, 2, append((6, 2), "", 3))));
@@ -110,7 +110,7 @@ fn the_last_term_is_the_snapshots_where_the_log_is_empty() {
     let told = bench.fire(Timer::Election);
     assert!(sent(&told)[0].contains("vote? 2.2"), "{told:?}");
     // A candidate with an older log is refused, and one with an equal log gets the vote.
-    let told = Bench::receive(&mut bench.clone(), 2, 9, vote_request(2, 1));
+    let told = NodeHarness::receive(&mut bench.clone(), 2, 9, vote_request(2, 1));
     assert!(sent(&told)[0].contains("no 9"), "{told:?}");
     let told = bench.receive(2, 9, vote_request(2, 2));
     assert!(sent(&told)[0].contains("yes 9"), "{told:?}");
@@ -118,7 +118,7 @@ fn the_last_term_is_the_snapshots_where_the_log_is_empty() {
 
 #[test]
 fn a_snapshot_knows_the_configuration_of_its_own_point_not_a_later_one() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, Configuration::of_first(4)));
     bench.receive(2, 2, append_configuration((2, 2), 2, Configuration::of_first(5)));
     bench.receive(2, 2, append((3, 2), "", 3));
@@ -142,7 +142,7 @@ fn a_snapshot_knows_the_configuration_of_its_own_point_not_a_later_one() {
 fn a_snapshot_that_covers_nothing_new_is_acknowledged_and_ignored() {
     let mut bench = follower("2222", 3);
     for (index, answer) in [(1, "snapshot 1 installed 2"), (3, "snapshot 3 installed 2")] {
-        let told = bench.receive(2, 2, piece((index, 2), three(), 0..4, true));
+        let told = bench.receive(2, 2, snapshot_chunk((index, 2), three(), 0..4, true));
         assert_eq!(sent(&told), [format!("to S2 t2: {answer}")]);
         assert!(has(&told, "election timer"), "it is a leader's word: {told:?}");
         assert_eq!((extent(&bench), bench.state().as_str()), ((1, 4, 0), "F2 v0 2222 c3"));
@@ -151,8 +151,8 @@ fn a_snapshot_that_covers_nothing_new_is_acknowledged_and_ignored() {
 
 #[test]
 fn a_snapshot_of_an_older_term_is_refused() {
-    let mut bench = Bench::new(3, 3, 0, "");
-    let told = bench.receive(2, 2, piece((5, 2), three(), 0..4, true));
+    let mut bench = NodeHarness::new(3, 3, 0, "");
+    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
     assert_eq!(told, ["to S2 t3: snapshot 5 stale 2"]);
     assert_eq!(extent(&bench), (1, 0, 0));
 }
@@ -173,9 +173,9 @@ fn a_snapshot_takes_the_place_of_the_state_machine_and_of_what_it_covers() {
         11333 | 3.2 | -
     ";
     for row in rows(table) {
-        let (index, term) = place(row[1]);
-        let mut bench = Bench::new(3, 3, 0, dash(row[0]));
-        let told = bench.receive(2, 3, piece((index, term), three(), 0..4, true));
+        let (index, term) = index_and_term(row[1]);
+        let mut bench = NodeHarness::new(3, 3, 0, dash(row[0]));
+        let told = bench.receive(2, 3, snapshot_chunk((index, term), three(), 0..4, true));
         assert!(has(&told, "restore 3"), "{row:?}: {told:?}");
         assert_eq!((bench.log().as_str(), bench.node.commit()), (row[2], Index(3)), "{row:?}");
         assert_eq!(bench.node.applied(), Index(3));
@@ -190,9 +190,9 @@ fn a_snapshot_takes_the_place_of_the_state_machine_and_of_what_it_covers() {
 
 #[test]
 fn what_is_kept_behind_a_snapshot_counts_as_on_the_disk_only_when_it_is() {
-    let mut bench = Bench::new(3, 2, 0, "2");
+    let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append((1, 2), "2222", 0));
-    bench.receive(2, 2, piece((3, 2), three(), 0..4, true));
+    bench.receive(2, 2, snapshot_chunk((3, 2), three(), 0..4, true));
     assert_eq!(bench.log(), "22");
     let told = bench.receive(2, 2, append((5, 2), "", 0));
     assert!(sent(&told)[0].contains("after write"), "entries 2 to 5 are still being written: {told:?}");
@@ -204,21 +204,21 @@ fn what_is_kept_behind_a_snapshot_counts_as_on_the_disk_only_when_it_is() {
 fn a_crash_between_two_pieces_forgets_them_and_leaves_all_as_it_was() {
     let mut bench = follower("22", 1);
     assert_eq!(
-        sent(&bench.receive(2, 2, piece((5, 2), three(), 0..4, false))),
+        sent(&bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, false))),
         ["to S2 t2: snapshot 5 more from 4 2"]
     );
     assert_eq!(bench.node.incoming(), Some((Index(5), 4)));
     bench.crash();
     assert_eq!((bench.node.incoming(), extent(&bench)), (None, (1, 2, 0)));
-    let told = bench.receive(2, 2, piece((5, 2), three(), 4..8, true));
+    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 4..8, true));
     assert_eq!(sent(&told), ["to S2 t2: snapshot 5 more from 0 2"], "from the beginning, please");
 }
 
 #[test]
 fn pieces_come_in_any_order_twice_or_not_at_all_and_the_snapshot_is_the_leaders() {
     let mut bench = follower("22", 1);
-    let more = |bench: &mut Bench, bytes: std::ops::Range<u8>| {
-        let told = bench.receive(2, 2, piece((5, 2), three(), bytes, false));
+    let more = |bench: &mut NodeHarness, bytes: std::ops::Range<u8>| {
+        let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), bytes, false));
         sent(&told)[0].strip_prefix("to S2 t2: snapshot 5 more from ").unwrap().to_string()
     };
     assert_eq!(more(&mut bench, 0..3), "3 2");
@@ -227,18 +227,18 @@ fn pieces_come_in_any_order_twice_or_not_at_all_and_the_snapshot_is_the_leaders(
     assert_eq!(more(&mut bench, 3..6), "6 2");
     assert_eq!(more(&mut bench, 0..3), "6 2", "an old one, late");
     assert_eq!(more(&mut bench, 6..9), "9 2");
-    let told = bench.receive(2, 2, piece((5, 2), three(), 9..10, true));
+    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
     assert!(has(&told, "restore 5"), "{told:?}");
     assert_eq!(bench.node.snapshot().unwrap().data[..], [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
     // The last chunk arrives again, since the reply was lost.
-    let told = bench.receive(2, 2, piece((5, 2), three(), 9..10, true));
+    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
     assert!(sent(&told)[0].contains("snapshot 5 installed") && !has(&told, "restore 5"), "{told:?}");
 }
 
 #[test]
 fn the_last_piece_alone_is_no_snapshot() {
     let mut bench = follower("22", 1);
-    let told = bench.receive(2, 2, piece((5, 2), three(), 6..8, true));
+    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 6..8, true));
     assert_eq!(sent(&told), ["to S2 t2: snapshot 5 more from 0 2"]);
     assert_eq!(extent(&bench), (1, 2, 0));
 }
@@ -246,25 +246,25 @@ fn the_last_piece_alone_is_no_snapshot() {
 #[test]
 fn pieces_of_another_snapshot_or_of_another_leader_are_not_mixed_in() {
     let mut bench = follower("22", 1);
-    bench.receive(2, 2, piece((5, 2), three(), 0..4, false));
-    let told = bench.receive(2, 2, piece((6, 2), three(), 4..8, true));
+    bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, false));
+    let told = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
     assert_eq!(sent(&told), ["to S2 t2: snapshot 6 more from 0 2"]);
-    bench.receive(2, 2, piece((6, 2), three(), 0..4, false));
+    bench.receive(2, 2, snapshot_chunk((6, 2), three(), 0..4, false));
     // The leader of term 3 sends the same snapshot, possibly in different chunks.
-    let told = bench.receive(3, 3, piece((6, 2), three(), 4..8, true));
+    let told = bench.receive(3, 3, snapshot_chunk((6, 2), three(), 4..8, true));
     assert_eq!(sent(&told)[0].split(" after").next(), Some("to S3 t3: snapshot 6 more from 0 3"));
-    bench.receive(3, 3, piece((6, 2), three(), 0..4, false));
-    let told = bench.receive(2, 2, piece((6, 2), three(), 4..8, true));
+    bench.receive(3, 3, snapshot_chunk((6, 2), three(), 0..4, false));
+    let told = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
     assert!(sent(&told)[0].contains("stale"), "the old leader's comes too late: {told:?}");
-    assert!(has(&bench.receive(3, 3, piece((6, 2), three(), 4..8, true)), "restore 6"));
+    assert!(has(&bench.receive(3, 3, snapshot_chunk((6, 2), three(), 4..8, true)), "restore 6"));
 }
 
 #[test]
 fn an_older_snapshot_that_comes_late_changes_nothing() {
     let mut bench = follower("22", 1);
-    bench.receive(2, 2, piece((5, 2), three(), 0..4, true));
+    bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
     bench.receive(2, 2, append((5, 2), "2", 6));
-    let told = bench.receive(2, 2, piece((4, 2), Configuration::of_first(5), 0..9, true));
+    let told = bench.receive(2, 2, snapshot_chunk((4, 2), Configuration::of_first(5), 0..9, true));
     assert_eq!(sent(&told)[0].split(" after").next(), Some("to S2 t2: snapshot 4 installed 2"));
     assert_eq!((bench.log().as_str(), extent(&bench)), ("2", (6, 6, 5)));
     assert_eq!(*bench.node.configuration(), three());
@@ -272,9 +272,9 @@ fn an_older_snapshot_that_comes_late_changes_nothing() {
 
 #[test]
 fn a_snapshot_brings_the_configuration_and_ends_the_one_that_was_cut() {
-    let mut bench = Bench::new(3, 2, 0, "1");
+    let mut bench = NodeHarness::new(3, 2, 0, "1");
     bench.receive(2, 2, append_configuration((1, 1), 2, Configuration::of_first(9)));
-    bench.receive(3, 3, piece((5, 3), Configuration::of_first(4), 0..4, true));
+    bench.receive(3, 3, snapshot_chunk((5, 3), Configuration::of_first(4), 0..4, true));
     assert_eq!(*bench.node.configuration(), Configuration::of_first(4));
     bench.sync_all();
     bench.crash();
@@ -284,7 +284,7 @@ fn a_snapshot_brings_the_configuration_and_ends_the_one_that_was_cut() {
 #[test]
 fn entries_go_on_behind_a_snapshot_and_begin_before_it() {
     let mut bench = follower("22", 1);
-    bench.receive(2, 2, piece((5, 2), three(), 0..4, true));
+    bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
     bench.sync_all();
     // previous entry | entries | the log after the snapshot
     for (prev, new, log) in [
@@ -313,12 +313,12 @@ fn entries_go_on_behind_a_snapshot_and_begin_before_it() {
 
 /// S1, the leader of term 2 of three, has compacted its log of five entries up to the fourth; S2 has all of
 /// them, S3 has none. The snapshot has ten bytes, pieces have four.
-fn compacted() -> Bench {
+fn compacted() -> NodeHarness {
     compacted_with(Options { snapshot_chunk: 4, ..options() })
 }
 
-fn compacted_with(options: Options) -> Bench {
-    let mut bench = Bench::of(options, three(), 1, "11").elected();
+fn compacted_with(options: Options) -> NodeHarness {
+    let mut bench = NodeHarness::of(options, three(), 1, "11").elected();
     (0..3).for_each(|_| drop(bench.propose()));
     bench.sync_all();
     bench.receive(2, 2, success(2, 2, 3));
@@ -330,14 +330,14 @@ fn compacted_with(options: Options) -> Bench {
 }
 
 /// Makes the leader step down.
-fn stepped_back(mut bench: Bench) -> Bench {
-    bench.told(Input::SteppedDown);
+fn stepped_back(mut bench: NodeHarness) -> NodeHarness {
+    bench.step_described(Input::SteppedDown);
     bench.sync_all();
     bench
 }
 
 /// The leader learns that S3's log is empty, and sends the first chunk.
-fn sending() -> Bench {
+fn sending() -> NodeHarness {
     let mut bench = compacted();
     let told = bench.receive(3, 2, mismatch(2, 2, 3));
     assert_eq!(to_3(&told), ["to S3 t2: snapshot 4.2 0+4"]);
@@ -348,8 +348,8 @@ fn to_3(told: &[String]) -> Vec<&str> {
     sent(told).into_iter().filter(|message| message.starts_with("to S3")).collect()
 }
 
-fn more(bench: &mut Bench, begun: u64, next: u64) -> Vec<String> {
-    bench.receive(3, 2, piece_answer(2, 4, begun, SnapshotOutcome::More { offset: next }))
+fn more(bench: &mut NodeHarness, begun: u64, next: u64) -> Vec<String> {
+    bench.receive(3, 2, snapshot_chunk_reply(2, 4, begun, SnapshotOutcome::More { offset: next }))
 }
 
 #[test]
@@ -357,7 +357,7 @@ fn who_needs_entries_that_are_gone_is_sent_the_snapshot_piece_by_piece_and_then_
     let mut bench = sending();
     assert_eq!(to_3(&more(&mut bench, 0, 4)), ["to S3 t2: snapshot 4.2 4+4"]);
     assert_eq!(to_3(&more(&mut bench, 4, 8)), ["to S3 t2: snapshot 4.2 8+2 done"]);
-    let told = bench.receive(3, 2, piece_answer(2, 4, 8, SnapshotOutcome::Installed));
+    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
     assert_eq!(to_3(&told), ["to S3 t2: append 4.2 2 c5"]);
     assert_eq!(bench.progress(3), (5, 4));
     assert!(bench.node.leadership().unwrap().sending.is_empty());
@@ -377,7 +377,7 @@ fn a_hint_that_names_the_term_of_the_snapshots_end_leads_to_the_entry_behind_it(
     // S1 leads term 3, with one entry of term 3 after a snapshot that ends at index 3, term 2. S3's log is
     // `1222`.
     let options = Options { backtracking: Backtracking::ConflictHints, ..options() };
-    let mut bench = Bench::of(options, three(), 2, "122").elected();
+    let mut bench = NodeHarness::of(options, three(), 2, "122").elected();
     bench.propose();
     bench.sync_all();
     bench.receive(2, 3, success(3, 0, 4));
@@ -398,11 +398,11 @@ fn answers_that_come_twice_or_late_move_nothing() {
     assert_eq!(to_3(&more(&mut bench, 0, 4)), [""; 0], "twice");
     more(&mut bench, 4, 8);
     assert_eq!(to_3(&more(&mut bench, 0, 4)), [""; 0], "late");
-    assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Snapshot { offset: 8 });
+    assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Snapshot { offset: 8 });
     // An answer about another snapshot, or of an older term.
-    bench.receive(3, 2, piece_answer(2, 3, 8, SnapshotOutcome::More { offset: 0 }));
-    bench.receive(3, 2, piece_answer(1, 4, 8, SnapshotOutcome::More { offset: 0 }));
-    assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Snapshot { offset: 8 });
+    bench.receive(3, 2, snapshot_chunk_reply(2, 3, 8, SnapshotOutcome::More { offset: 0 }));
+    bench.receive(3, 2, snapshot_chunk_reply(1, 4, 8, SnapshotOutcome::More { offset: 0 }));
+    assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Snapshot { offset: 8 });
 }
 
 #[test]
@@ -435,7 +435,7 @@ fn a_snapshot_that_is_being_sent_stays_the_same_though_a_newer_one_is_taken() {
     assert_eq!(extent(&bench), (9, 8, 8));
     assert_eq!(to_3(&more(&mut bench, 4, 8)), ["to S3 t2: snapshot 4.2 8+2 done"]);
     // The entries after the old snapshot are compacted by now, so the leader sends the new snapshot.
-    let told = bench.receive(3, 2, piece_answer(2, 4, 8, SnapshotOutcome::Installed));
+    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
     let next = bench.fire(Timer::Heartbeat);
     let again = [to_3(&told), to_3(&next)].concat();
     assert!(again.contains(&"to S3 t2: snapshot 8.2 0+4"), "{again:?}");
@@ -443,7 +443,7 @@ fn a_snapshot_that_is_being_sent_stays_the_same_though_a_newer_one_is_taken() {
 
 #[test]
 fn a_new_leader_begins_again_with_its_own_snapshot() {
-    let mut bench = Bench::new(3, 2, 0, "222");
+    let mut bench = NodeHarness::new(3, 2, 0, "222");
     bench.receive(2, 2, append((3, 2), "", 3));
     bench.take_snapshot(3, 6);
     bench.sync_all();
@@ -461,13 +461,13 @@ fn with_a_window_entries_are_streamed_again_once_the_snapshot_is_there() {
     let options = Options { window: 4, max_entries: 2, ..options() };
     let mut bench = compacted_with(options);
     bench.receive(3, 2, mismatch(2, 2, 0));
-    assert!(matches!(bench.node.progress(s(3)).unwrap().mode, Mode::Snapshot { .. }));
+    assert!(matches!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Snapshot { .. }));
     (0..5).for_each(|_| drop(bench.propose()));
     bench.sync_all();
-    let told = bench.receive(3, 2, piece_answer(2, 4, 0, SnapshotOutcome::Installed));
+    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 0, SnapshotOutcome::Installed));
     // 5 to 10 are missing: as many as the window takes, two in a message.
     assert_eq!(to_3(&told), ["to S3 t2: append 4.2 22 c5", "to S3 t2: append 6.2 22 c5"]);
-    assert_eq!(bench.node.progress(s(3)).unwrap().mode, Mode::Replicate);
+    assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Replicate);
 }
 
 // In a simulated cluster.
@@ -503,8 +503,8 @@ fn comes_to_rest(run: &mut Run) {
 /// Returns the number of snapshot chunks delivered to server `to`.
 fn pieces(run: &Run, to: u8) -> usize {
     count(run, |what| match what {
-        What::Delivered { message, content: Content::Raft(raft) } => {
-            message.to == Endpoint::Server(s(to)) && matches!(raft.body, Body::InstallSnapshot { .. })
+        EventKind::Delivered { message, content: PacketContent::Raft(raft) } => {
+            message.to == Endpoint::Server(s(to)) && matches!(raft.body, MessageBody::InstallSnapshot { .. })
         }
         _ => false,
     })
@@ -567,7 +567,7 @@ fn a_server_that_was_down_for_long_gets_a_snapshot_in_pieces_over_a_link_that_lo
             let mut setup = busy(3);
             setup.options.window = window;
             let latency = TimerRange { min_us: 1000, max_us: 30_000 };
-            let bad = Link { latency, loss_ppm, duplicate_ppm: 200_000, ..Link::default() };
+            let bad = LinkOptions { latency, loss_ppm, duplicate_ppm: 200_000, ..LinkOptions::default() };
             let mut run = left_behind(&setup);
             act(&mut run, Action::SetLink { from: None, to: None, link: bad });
             until(&mut run, 20_000, "it has caught up", |run| {
@@ -624,10 +624,10 @@ fn a_server_that_was_never_there_gets_all_from_a_snapshot_the_configuration_too(
     let mut run = Run::new(&busy(3)).unwrap();
     wait(&mut run, 3000);
     act(&mut run, Action::Boot { server: s(4) });
-    act(&mut run, Action::Change { change: Change::Add(s(4)), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Add(s(4)), at: None });
     wait(&mut run, 3000);
     act(&mut run, Action::Boot { server: s(5) });
-    act(&mut run, Action::Change { change: Change::Add(s(5)), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Add(s(5)), at: None });
     wait(&mut run, 3000);
     let node = &server(&run, 5).node;
     assert_eq!(*node.configuration(), Configuration::of_first(5));

@@ -3,16 +3,16 @@
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
-use wavetank::kv::Output;
-use wavetank::raft::{Body, Change, Configuration, Effect, Input, Options, Timer, TimerRange};
-use wavetank::sim::{Action, Content, Link, Outcome, Setup, What};
+use wavetank::kv::KvOutput;
+use wavetank::raft::{ConfigChange, Configuration, Effect, Input, MessageBody, Options, Timer, TimerRange};
+use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 /// S1, the leader of term 2 of three, with one entry that S2 and S3 have as well.
-fn settled(options: Options) -> Bench {
-    let mut bench = Bench::leader_with(options, 3, 2, "1");
+fn settled(options: Options) -> NodeHarness {
+    let mut bench = NodeHarness::leader_with(options, 3, 2, "1");
     bench.receive(2, 2, success(2, 1, 0));
     bench.receive(3, 2, success(2, 1, 0));
     bench
@@ -47,7 +47,7 @@ fn who_lacks_entries_gets_them_first() {
 
 #[test]
 fn who_needs_a_snapshot_gets_that_first() {
-    let mut bench = Bench::leader(3, 2, "11");
+    let mut bench = NodeHarness::leader(3, 2, "11");
     bench.propose();
     bench.sync_all();
     bench.receive(2, 2, success(2, 2, 1));
@@ -56,7 +56,7 @@ fn who_needs_a_snapshot_gets_that_first() {
     let told = bench.transfer(3);
     assert_eq!(sent(&told), ["to S3 t2: snapshot 3.2 0+4 done"]);
     let installed = wavetank::raft::SnapshotOutcome::Installed;
-    let told = bench.receive(3, 2, piece_answer(2, 3, 0, installed));
+    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 3, 0, installed));
     assert!(has(&told, "to S3 t2: stand now"), "{told:?}");
 }
 
@@ -84,7 +84,7 @@ fn it_is_given_up_after_the_longest_election_timeout() {
 #[test]
 fn what_makes_no_sense_is_refused() {
     let learners = Configuration { learners: set("4"), ..Configuration::of_first(3) };
-    let mut bench = Bench::of(options(), learners, 1, "").elected();
+    let mut bench = NodeHarness::of(options(), learners, 1, "").elected();
     for (to, why) in [
         (1, "it is already the leader"),
         (4, "S4 is not a voter, and only voters can take over leadership"),
@@ -96,10 +96,10 @@ fn what_makes_no_sense_is_refused() {
     for to in [2, 3] {
         assert_eq!(bench.transfer(to), ["refused: it is transferring leadership to S2"], "one at a time");
     }
-    assert_eq!(Bench::new(3, 2, 0, "").transfer(2), ["refused: it is not the leader"]);
+    assert_eq!(NodeHarness::new(3, 2, 0, "").transfer(2), ["refused: it is not the leader"]);
     // In a joint configuration, only a new voter may be the target.
     let joint = Configuration { outgoing: set("123"), ..Configuration::of(set("145")) };
-    let mut bench = Bench::of(options(), joint, 1, "").elected();
+    let mut bench = NodeHarness::of(options(), joint, 1, "").elected();
     assert_eq!(
         bench.transfer(2),
         ["refused: S2 is not a voter in the new configuration; choose a server that is"]
@@ -132,9 +132,9 @@ fn it_ends_with_the_leadership() {
 fn who_is_asked_to_stand_does_so_though_it_hears_the_leader_and_says_why() {
     for pre_vote in [false, true] {
         let options = Options { pre_vote, stickiness: true, ..options() };
-        let mut bench = Bench::with(options, 3, 2, 0, "12");
+        let mut bench = NodeHarness::with(options, 3, 2, 0, "12");
         bench.receive(3, 2, append((2, 2), "", 0));
-        let told = bench.receive(3, 2, Body::TimeoutNow);
+        let told = bench.receive(3, 2, MessageBody::TimeoutNow);
         let asks = ["S2", "S3"].map(|to| format!("to {to} t3: vote? 2.2 by transfer after write 1"));
         assert_eq!(sent(&told), asks);
         assert_eq!(bench.state(), "C3 v1 12 c0");
@@ -150,8 +150,8 @@ fn an_election_that_follows_a_failed_one_is_like_any_other() {
     for (pre_vote, expected) in
         [(false, "to S2 t4: vote? 2.2 after write 2"), (true, "to S2 t3: would you vote 4? 2.2")]
     {
-        let mut bench = Bench::with(Options { pre_vote, ..options() }, 3, 2, 0, "12");
-        bench.receive(3, 2, Body::TimeoutNow);
+        let mut bench = NodeHarness::with(Options { pre_vote, ..options() }, 3, 2, 0, "12");
+        bench.receive(3, 2, MessageBody::TimeoutNow);
         bench.sync_all();
         assert_eq!(sent(&bench.fire(Timer::Election))[0], expected, "the leader has not asked for this one");
     }
@@ -159,25 +159,25 @@ fn an_election_that_follows_a_failed_one_is_like_any_other() {
 
 #[test]
 fn a_request_of_an_older_term_to_stand_is_ignored() {
-    let mut bench = Bench::new(3, 2, 0, "12");
-    assert_eq!(bench.receive(3, 1, Body::TimeoutNow), [""; 0]);
+    let mut bench = NodeHarness::new(3, 2, 0, "12");
+    assert_eq!(bench.receive(3, 1, MessageBody::TimeoutNow), [""; 0]);
     assert_eq!(bench.state(), "F2 v0 12 c0");
 }
 
 #[test]
 fn a_request_of_a_higher_term_to_stand_brings_that_term_first() {
-    let mut bench = Bench::new(3, 2, 3, "12");
-    bench.receive(3, 5, Body::TimeoutNow);
+    let mut bench = NodeHarness::new(3, 2, 3, "12");
+    bench.receive(3, 5, MessageBody::TimeoutNow);
     assert_eq!(bench.state(), "C6 v1 12 c0");
     assert_eq!(bench.queue.len(), 1, "in one write");
 }
 
 #[test]
 fn a_leader_or_who_stands_already_is_not_confused_by_it() {
-    let mut bench = Bench::leader(3, 2, "1");
-    assert_eq!(bench.receive(2, 2, Body::TimeoutNow), [""; 0]);
-    let mut bench = Bench::candidate(3, 2, "1");
-    bench.receive(2, 2, Body::TimeoutNow);
+    let mut bench = NodeHarness::leader(3, 2, "1");
+    assert_eq!(bench.receive(2, 2, MessageBody::TimeoutNow), [""; 0]);
+    let mut bench = NodeHarness::candidate(3, 2, "1");
+    bench.receive(2, 2, MessageBody::TimeoutNow);
     assert_eq!(bench.state(), "C3 v1 1 c0");
 }
 
@@ -201,8 +201,8 @@ fn transfer(run: &mut Run, to: u8) {
     act(run, Action::Transfer { to: s(to), at: None });
 }
 
-fn done() -> Outcome {
-    Outcome::Done(Output::Done)
+fn done() -> RequestOutcome {
+    RequestOutcome::Done(KvOutput::Done)
 }
 
 /// Returns the simulated milliseconds that `what` takes.
@@ -247,7 +247,8 @@ fn leadership_goes_round_while_clients_write_and_none_of_them_fails() {
 fn commands_that_come_meanwhile_wait_and_are_answered_by_the_new_leader() {
     let mut run = led_by_1(&setup(3));
     // S2 has a high latency, so that the transfer takes a while.
-    let far = Link { latency: TimerRange { min_us: 80_000, max_us: 80_000 }, ..Link::default() };
+    let far =
+        LinkOptions { latency: TimerRange { min_us: 80_000, max_us: 80_000 }, ..LinkOptions::default() };
     act(&mut run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link: far });
     transfer(&mut run, 2);
     submit(&mut run, put("x", "1"));
@@ -285,17 +286,17 @@ fn if_the_other_is_down_the_leader_goes_on_after_an_election_timeout_with_what_h
 fn a_request_to_stand_that_comes_after_the_leader_has_given_up_still_counts_and_harms_nobody() {
     let mut run = led_by_1(&setup(3));
     transfer(&mut run, 2);
-    let (message, _) = on_way(&run, 1, 2)
+    let (message, _) = in_flight_between(&run, 1, 2)
         .into_iter()
-        .find(|(_, message)| message.body == Body::TimeoutNow)
+        .find(|(_, message)| message.body == MessageBody::TimeoutNow)
         .expect("it is on its way");
     act(&mut run, Action::Hold { message });
     // Drop the retries of TimeoutNow that follow with each heartbeat.
     for _ in 0..400 {
         wait(&mut run, 1);
-        let others = on_way(&run, 1, 2)
+        let others = in_flight_between(&run, 1, 2)
             .into_iter()
-            .filter(|(name, other)| *name != message && other.body == Body::TimeoutNow);
+            .filter(|(name, other)| *name != message && other.body == MessageBody::TimeoutNow);
         for (message, _) in others.collect::<Vec<_>>() {
             act(&mut run, Action::Drop { message });
         }
@@ -365,8 +366,8 @@ fn without_the_flag_in_the_request_nobody_would_vote() {
     wait(&mut run, 100);
     assert!(server(&run, 2).node.is_leader());
     let flagged = count(&run, |what| match what {
-        What::Delivered { content: Content::Raft(message), .. } => {
-            matches!(message.body, Body::RequestVote { transfer: true, .. })
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => {
+            matches!(message.body, MessageBody::RequestVote { transfer: true, .. })
         }
         _ => false,
     });
@@ -380,11 +381,11 @@ fn a_leader_that_is_to_go_can_hand_over_before_it_is_removed() {
     let mut run = led_by_1(&setup);
     assert_eq!(ask(&mut run, put("x", "0")), done());
     transfer(&mut run, 2);
-    let refused = run.act(Action::Change { change: Change::Remove(s(1)), at: Some(s(1)) });
+    let refused = run.act(Action::Change { change: ConfigChange::Remove(s(1)), at: Some(s(1)) });
     assert!(refused.unwrap_err().to_string().contains("transferring leadership"));
     until(&mut run, 300, "S2 leads", |run| leader(run) == Some(s(2)));
     assert_eq!(ask(&mut run, put("x", "1")), done());
-    act(&mut run, Action::Change { change: Change::Remove(s(1)), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Remove(s(1)), at: None });
     wait(&mut run, 300);
     assert_eq!(*server(&run, 2).node.configuration(), Configuration::of(set("23")));
     assert_eq!(leader(&run), Some(s(2)));

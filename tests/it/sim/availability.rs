@@ -1,18 +1,19 @@
 //! Regression tests for availability when features are combined: a healthy leader is not deposed, a transfer
 //! ends with a leader, an impossible change is aborted with a reason, and every request is answered.
-//! `tests/storms/seams.rs` searches for such bugs with random faults.
+//! `tests/storms/feature_pairs.rs` searches for such bugs with random faults.
 
 use crate::common;
 
-use common::bench::*;
+use common::node_harness::*;
 use common::*;
-use wavetank::explain::{Scene, sentence};
+use wavetank::explain::{TraceContext, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{
-    Change, Configuration, Index, Options, Pace, ReadMode, RoleName, Rule, ServerSet, Timer, TimerRange,
+    CatchUpStatus, ConfigChange, Configuration, Index, Options, ReadMode, RoleName, Rule, ServerSet, Timer,
+    TimerRange,
 };
-use wavetank::sim::{Action, Link, Outcome, Setup, What};
-use wavetank::timeline::{Actor, Run, Start, Timeline};
+use wavetank::sim::{Action, EventKind, LinkOptions, RequestOutcome, Setup};
+use wavetank::timeline::{Run, RunDriver, StartState, Timeline};
 
 fn noop() -> Options {
     Options { noop: true, ..options() }
@@ -23,8 +24,8 @@ fn checked() -> Options {
 }
 
 /// Returns options that protect a healthy leader from disruption.
-fn guarded() -> wavetank::sim::Options {
-    wavetank::sim::Options {
+fn guarded() -> wavetank::sim::SimOptions {
+    wavetank::sim::SimOptions {
         noop: true,
         pre_vote: true,
         check_quorum: true,
@@ -37,13 +38,13 @@ fn of(voters: &str) -> Configuration {
     Configuration::of(set(voters))
 }
 
-fn to_joint(voters: &str, manual: bool) -> Change {
-    Change::Joint { voters: set(voters), learners: ServerSet::EMPTY, manual }
+fn to_joint(voters: &str, manual: bool) -> ConfigChange {
+    ConfigChange::Joint { voters: set(voters), learners: ServerSet::EMPTY, manual }
 }
 
 /// S1, the leader of term 2 of these servers. Its no-op, entry 1, is committed.
-fn settled(options: Options, voters: &str) -> Bench {
-    let mut bench = Bench::of(options, of(voters), 1, "").elected();
+fn settled(options: Options, voters: &str) -> NodeHarness {
+    let mut bench = NodeHarness::of(options, of(voters), 1, "").elected();
     for peer in of(voters).all_voters().iter().filter(|peer| *peer != s(1)) {
         bench.receive(peer.number(), 2, success(2, 0, 1));
     }
@@ -54,7 +55,7 @@ fn settled(options: Options, voters: &str) -> Bench {
 
 /// Makes a follower acknowledge all entries up to `upto`. Returns the leader's effects after its writes
 /// finish.
-fn stored(bench: &mut Bench, from: u8, upto: u64) -> Vec<String> {
+fn stored(bench: &mut NodeHarness, from: u8, upto: u64) -> Vec<String> {
     let mut told = bench.sync_all();
     told.extend(bench.receive(from, 2, success(2, 0, upto)));
     told.extend(bench.sync_all());
@@ -69,7 +70,7 @@ fn has_timeout_now(told: &[String], to: u8) -> bool {
 
 #[test]
 fn a_voter_that_has_just_joined_counts_as_heard_until_the_next_check_and_not_after_it() {
-    for change in [Change::Add(s(2)), to_joint("123", false), to_joint("456", false)] {
+    for change in [ConfigChange::Add(s(2)), to_joint("123", false), to_joint("456", false)] {
         let mut bench = settled(checked(), "1");
         bench.fire(Timer::Heartbeat);
         bench.change(change);
@@ -84,11 +85,11 @@ fn a_voter_that_has_just_joined_counts_as_heard_until_the_next_check_and_not_aft
 fn a_learner_that_becomes_a_voter_counts_as_heard_as_well() {
     let mut bench = settled(checked(), "1");
     bench.fire(Timer::Heartbeat);
-    bench.change(Change::Learner(s(2)));
+    bench.change(ConfigChange::Learner(s(2)));
     bench.sync_all();
     bench.fire(Timer::Quorum);
     assert!(bench.node.is_leader());
-    bench.change(Change::Add(s(2)));
+    bench.change(ConfigChange::Add(s(2)));
     bench.fire(Timer::Quorum);
     assert!(bench.node.is_leader(), "as a learner it need not have answered");
 }
@@ -96,7 +97,7 @@ fn a_learner_that_becomes_a_voter_counts_as_heard_as_well() {
 #[test]
 fn a_voter_that_has_just_joined_confirms_no_round_of_heartbeats() {
     let mut bench = settled(checked(), "1");
-    bench.change(Change::Add(s(2)));
+    bench.change(ConfigChange::Add(s(2)));
     let told = bench.read(1, ReadMode::ReadIndex);
     assert!(!has(&told, "read 1 is ready"), "{told:?}");
 }
@@ -150,19 +151,19 @@ fn while_leadership_is_handed_over_the_leader_appends_no_c_new() {
 #[test]
 fn while_leadership_is_handed_over_the_leader_promotes_no_learner() {
     let mut bench = settled(Options { catch_up_rounds: 5, ..noop() }, "123");
-    bench.change(Change::Add(s(4)));
+    bench.change(ConfigChange::Add(s(4)));
     stored(&mut bench, 2, 2);
     bench.transfer(3);
     stored(&mut bench, 4, 2);
     assert_eq!(bench.log(), "22");
-    assert_eq!(bench.node.leadership().unwrap().catch_up.unwrap().pace, Pace::CaughtUp);
+    assert_eq!(bench.node.leadership().unwrap().catch_up.unwrap().pace, CatchUpStatus::CaughtUp);
     bench.fire(Timer::Transfer);
     assert_eq!((bench.log().as_str(), *bench.node.configuration()), ("222", of("1234")));
 }
 
 #[test]
 fn while_leadership_is_handed_over_no_no_op_is_appended() {
-    let mut bench = Bench::leader(3, 2, "1");
+    let mut bench = NodeHarness::leader(3, 2, "1");
     bench.receive(2, 2, success(2, 1, 0));
     bench.transfer(2);
     bench.node.set_options(noop());
@@ -183,11 +184,11 @@ fn a_transfer_that_is_asked_for_with_a_joint_change_ends_with_its_target_leading
         let to = run.world().ids().find(|id| *id != old).unwrap();
         let voters: ServerSet =
             run.world().ids().filter(|id| *id == to || *id == old || id.number() > 3).collect();
-        let change = Change::Joint { voters, learners: ServerSet::EMPTY, manual: false };
+        let change = ConfigChange::Joint { voters, learners: ServerSet::EMPTY, manual: false };
         act(&mut run, Action::Change { change, at: None });
         act(&mut run, Action::Transfer { to, at: None });
         wait(&mut run, 290);
-        assert_eq!(leader(&run), Some(to), "seed {seed}: {}", story(&run));
+        assert_eq!(leader(&run), Some(to), "seed {seed}: {}", recent_events(&run));
     }
 }
 
@@ -234,17 +235,17 @@ fn a_transfer_whose_first_timeout_now_is_lost_still_ends_with_its_target_leading
     let old = leader(&run).unwrap();
     let to = run.world().ids().find(|id| *id != old).unwrap();
     act(&mut run, Action::Transfer { to, at: None });
-    let is_it = |body: &wavetank::raft::Body| matches!(body, wavetank::raft::Body::TimeoutNow);
+    let is_it = |body: &wavetank::raft::MessageBody| matches!(body, wavetank::raft::MessageBody::TimeoutNow);
     let packets = run.world().network().packets();
     let lost = packets.filter(|packet| match &packet.content {
-        wavetank::sim::Content::Raft(message) => is_it(&message.body),
+        wavetank::sim::PacketContent::Raft(message) => is_it(&message.body),
         _ => false,
     });
     let lost: Vec<_> = lost.map(|packet| packet.name).collect();
     assert_eq!(lost.len(), 1);
     act(&mut run, Action::Drop { message: lost[0] });
     wait(&mut run, 140);
-    assert_eq!(leader(&run), Some(to), "{}", story(&run));
+    assert_eq!(leader(&run), Some(to), "{}", recent_events(&run));
 }
 
 #[test]
@@ -294,20 +295,20 @@ fn a_joint_change_without_new_voters_waits_for_nobody() {
 #[test]
 fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
     let options =
-        wavetank::sim::Options { noop: true, catch_up_rounds: 2, ..wavetank::sim::Options::default() };
+        wavetank::sim::SimOptions { noop: true, catch_up_rounds: 2, ..wavetank::sim::SimOptions::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 5) }).unwrap();
     act(&mut run, Action::Boot { server: s(4) });
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 500);
     act(&mut run, Action::Crash { server: s(4) });
-    act(&mut run, Action::Change { change: Change::Add(s(4)), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Add(s(4)), at: None });
     let id = leader(&run).unwrap();
     until(&mut run, 5000, "the change is aborted", |run| {
         server(run, id.number()).node.leadership().is_some_and(|leading| leading.catch_up.is_none())
     });
     let event = run.events().back().expect("it has just happened").clone();
-    assert!(matches!(event.what, What::Fired { timer: Timer::CatchUp }), "{:?}", event.what);
-    let text = sentence(&event, Scene::of(&run)).to_string();
+    assert!(matches!(event.what, EventKind::Fired { timer: Timer::CatchUp }), "{:?}", event.what);
+    let text = sentence(&event, TraceContext::of(&run)).to_string();
     assert!(text.starts_with(&format!("{id} cancels the membership change: S4 did not catch up")), "{text}");
     assert!(text.contains("and stays a non-voting member"), "{text}");
     assert!(server(&run, id.number()).node.configuration().learners.contains(s(4)));
@@ -316,7 +317,7 @@ fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
 #[test]
 fn a_server_that_is_caught_up_is_not_counted_as_slow_while_its_change_waits() {
     let mut bench = settled(Options { catch_up_rounds: 1, ..noop() }, "123");
-    bench.change(Change::Add(s(4)));
+    bench.change(ConfigChange::Add(s(4)));
     stored(&mut bench, 4, 2);
     assert_eq!(bench.node.commit(), Index(1), "that it is a learner is not committed");
     bench.fire(Timer::CatchUp);
@@ -328,7 +329,7 @@ fn a_server_that_is_caught_up_is_not_counted_as_slow_while_its_change_waits() {
 
 #[test]
 fn a_leader_without_an_entry_of_its_own_term_appends_the_no_op_that_is_switched_on() {
-    let mut bench = Bench::leader(3, 2, "1");
+    let mut bench = NodeHarness::leader(3, 2, "1");
     bench.fire(Timer::Heartbeat);
     assert_eq!(bench.log(), "1");
     bench.node.set_options(noop());
@@ -344,7 +345,7 @@ fn a_read_after_the_no_op_was_switched_on_is_answered_and_breaks_nothing() {
     let mut run = cluster(3, 2);
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 300);
-    let options = wavetank::sim::Options { noop: true, ..run.world().options().clone() };
+    let options = wavetank::sim::SimOptions { noop: true, ..run.world().options().clone() };
     act(&mut run, Action::SetOptions { options: options.into() });
     for _ in 0..3 {
         let op = Op::Get { key: "x".into() };
@@ -360,7 +361,7 @@ fn a_read_after_the_no_op_was_switched_on_is_answered_and_breaks_nothing() {
 #[test]
 fn a_clock_that_runs_fast_makes_no_timer_take_no_time() {
     let election = TimerRange { min_us: 1, max_us: 9 };
-    let options = wavetank::sim::Options { election, ..Default::default() };
+    let options = wavetank::sim::SimOptions { election, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     act(&mut run, Action::SetClock { server: s(1), ppm: 9_000_000 });
     for _ in 0..5000 {
@@ -371,7 +372,7 @@ fn a_clock_that_runs_fast_makes_no_timer_take_no_time() {
 
 #[test]
 fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recording_with_one_opens() {
-    let short = |min_us| wavetank::sim::Options {
+    let short = |min_us| wavetank::sim::SimOptions {
         election: TimerRange { min_us, max_us: 9000 },
         ..Default::default()
     };
@@ -380,7 +381,7 @@ fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recordi
     let told = "999 µs to 9 ms is out of range for election; use 1 ms to 600 s";
     assert_eq!(short(999).check_new().unwrap_err().to_string(), told);
     assert_eq!(short(1000).check_new(), Ok(()));
-    let mut timeline = Timeline::new(&Setup::new(3, 1), Start::Empty).unwrap();
+    let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).unwrap();
     let refused = timeline.act(Action::SetOptions { options: short(999).into() }).unwrap_err();
     assert_eq!(refused.to_string(), told);
     assert!(timeline.act(Action::SetOptions { options: short(1000).into() }).is_ok());
@@ -392,7 +393,7 @@ fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recordi
 fn a_server_that_may_not_start_an_election_forgets_a_silent_leader() {
     let learner = Configuration { learners: set("1"), ..of("23") };
     for configuration in [learner, of("23")] {
-        let mut bench = Bench::of(options(), configuration, 2, "2");
+        let mut bench = NodeHarness::of(options(), configuration, 2, "2");
         bench.receive(2, 2, append((1, 2), "", 0));
         assert_eq!(bench.node.leader(), Some(s(2)));
         bench.fire(Timer::Election);
@@ -405,7 +406,7 @@ fn a_server_that_may_not_start_an_election_forgets_a_silent_leader() {
 #[test]
 fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
     let mut run = Run::new(&Setup {
-        options: wavetank::sim::Options { noop: true, ..Default::default() },
+        options: wavetank::sim::SimOptions { noop: true, ..Default::default() },
         ..Setup::new(5, 4)
     })
     .unwrap();
@@ -416,7 +417,7 @@ fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
     act(
         &mut run,
         Action::Change {
-            change: Change::Joint { voters: stays, learners: ServerSet::EMPTY, manual: false },
+            change: ConfigChange::Joint { voters: stays, learners: ServerSet::EMPTY, manual: false },
             at: None,
         },
     );
@@ -426,12 +427,12 @@ fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
     act(&mut run, Action::Submit { op, to: Some(removed), mode: None, client: None });
     wait(&mut run, 3000);
     let finished = run.world().clients()[0].finished.back().expect("it is over");
-    assert!(matches!(finished.outcome, Outcome::Done(_)), "{finished:?}");
+    assert!(matches!(finished.outcome, RequestOutcome::Done(_)), "{finished:?}");
 }
 
 #[test]
 fn clients_whose_sessions_end_each_other_give_up_in_time() {
-    let options = wavetank::sim::Options {
+    let options = wavetank::sim::SimOptions {
         sessions: true,
         session_life: 1,
         workload_every_us: 20_000,
@@ -453,7 +454,7 @@ fn clients_whose_sessions_end_each_other_give_up_in_time() {
 #[test]
 fn options_that_can_block_a_cluster_for_ever_are_warned_of() {
     let warned = |pre_vote, stickiness, check_quorum| {
-        let options = wavetank::sim::Options { pre_vote, stickiness, check_quorum, ..Default::default() };
+        let options = wavetank::sim::SimOptions { pre_vote, stickiness, check_quorum, ..Default::default() };
         options.warnings().iter().any(|warning| warning.contains("without CheckQuorum"))
     };
     assert!(warned(true, false, false) && warned(false, true, false) && warned(true, true, false));
@@ -465,7 +466,7 @@ fn options_that_can_block_a_cluster_for_ever_are_warned_of() {
 #[test]
 fn with_the_option_a_removed_leader_hands_over_before_it_steps_down() {
     let mut bench = settled(Options { hand_over_on_removal: true, ..noop() }, "123");
-    bench.change(Change::Remove(s(1)));
+    bench.change(ConfigChange::Remove(s(1)));
     stored(&mut bench, 3, 2);
     let told = stored(&mut bench, 2, 2);
     assert_eq!((bench.node.is_leader(), bench.node.transferring()), (true, Some(s(2))), "{told:?}");
@@ -478,7 +479,7 @@ fn with_the_option_a_removed_leader_hands_over_before_it_steps_down() {
 #[test]
 fn a_removed_leader_whose_successor_is_silent_steps_down_after_an_election_timeout() {
     let mut bench = settled(Options { hand_over_on_removal: true, ..noop() }, "123");
-    bench.change(Change::Remove(s(1)));
+    bench.change(ConfigChange::Remove(s(1)));
     stored(&mut bench, 2, 2);
     stored(&mut bench, 3, 2);
     assert!(bench.node.is_leader());
@@ -488,26 +489,26 @@ fn a_removed_leader_whose_successor_is_silent_steps_down_after_an_election_timeo
 
 #[test]
 fn the_sentence_says_that_a_removed_leader_hands_over() {
-    let options = wavetank::sim::Options { noop: true, hand_over_on_removal: true, ..Default::default() };
+    let options = wavetank::sim::SimOptions { noop: true, hand_over_on_removal: true, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 500);
     let old = leader(&run).unwrap();
-    act(&mut run, Action::Change { change: Change::Remove(old), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Remove(old), at: None });
     until(&mut run, 2000, "it hands over", |run| server(run, old.number()).node.transferring().is_some());
-    let text = sentence(run.events().back().unwrap(), Scene::of(&run)).to_string();
+    let text = sentence(run.events().back().unwrap(), TraceContext::of(&run)).to_string();
     let expected = "is not a voter in the committed configuration and transfers its leadership to S";
     assert!(text.contains(&format!("{old} {expected}")), "{text}");
 }
 
 /// Returns the time without a leader after the leader is removed, in µs.
 fn gap_us(seed: u64, hand_over_on_removal: bool) -> u64 {
-    let options = wavetank::sim::Options { noop: true, hand_over_on_removal, ..Default::default() };
+    let options = wavetank::sim::SimOptions { noop: true, hand_over_on_removal, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(5, seed) }).unwrap();
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 500);
     let old = leader(&run).unwrap();
-    act(&mut run, Action::Change { change: Change::Remove(old), at: None });
+    act(&mut run, Action::Change { change: ConfigChange::Remove(old), at: None });
     let gone =
         until(&mut run, 2000, "it has stepped down", |run| !server(run, old.number()).node.is_leader());
     until(&mut run, 5000, "another leader", |run| leader(run).is_some_and(|id| id != old)) - gone
@@ -517,7 +518,7 @@ fn gap_us(seed: u64, hand_over_on_removal: bool) -> u64 {
 fn a_leadership_that_is_handed_over_before_a_removal_leaves_a_shorter_gap() {
     for seed in 1..=10 {
         let (with, without) = (gap_us(seed, true), gap_us(seed, false));
-        let round_trips_us = 2 * 2 * Link::default().latency.max_us;
+        let round_trips_us = 2 * 2 * LinkOptions::default().latency.max_us;
         assert!(with <= round_trips_us && without > with, "seed {seed}: {with} and {without} µs");
     }
 }
@@ -528,7 +529,7 @@ fn a_leadership_that_is_handed_over_before_a_removal_leaves_a_shorter_gap() {
 fn a_server_can_refuse_its_vote_in_silence() {
     let answers = |silent_refusal| {
         let options = Options { silent_refusal, stickiness: true, ..options() };
-        let mut bench = Bench::of(options, of("1234"), 4, "3");
+        let mut bench = NodeHarness::of(options, of("1234"), 4, "3");
         // Requests with a stale log, a good log, a second candidate in the same term, and a stale term. Then
         // a leader appears.
         let mut told = bench.receive(2, 5, vote_request(2, 9));
@@ -554,7 +555,7 @@ fn a_leader_that_loses_its_majority_can_start_an_election() {
         bench.fire(Timer::Quorum);
         assert_eq!(bench.state(), state);
     }
-    let options = wavetank::sim::Options {
+    let options = wavetank::sim::SimOptions {
         noop: true,
         check_quorum: true,
         stand_after_loss: true,
@@ -563,12 +564,12 @@ fn a_leader_that_loses_its_majority_can_start_an_election() {
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     let old = any_leader(&mut run);
     act(&mut run, Action::Partition { groups: vec![[old].into_iter().collect()] });
-    let is_loss = |event: &What| matches!(event, What::Fired { timer: Timer::Quorum });
+    let is_loss = |event: &EventKind| matches!(event, EventKind::Fired { timer: Timer::Quorum });
     until(&mut run, 2000, "it has lost its majority", |run| {
         server(run, old.number()).node.role().name() == RoleName::Candidate
     });
     let event = run.events().iter().rev().find(|event| is_loss(&event.what)).unwrap();
-    let text = sentence(event, Scene::of(&run)).to_string();
+    let text = sentence(event, TraceContext::of(&run)).to_string();
     assert!(text.contains("steps down") && text.contains("becomes a candidate"), "{text}");
 }
 
@@ -577,12 +578,12 @@ fn a_leader_that_loses_its_majority_can_start_an_election() {
 #[test]
 fn a_message_has_255_copies_at_most_and_the_next_is_refused() {
     let mut run = state("S1:L2 2 / S2:F2 2 / S3:F2 2");
-    let (message, _) = on_way(&run, 1, 2)[0];
+    let (message, _) = in_flight_between(&run, 1, 2)[0];
     for _ in 0..255 {
         act(&mut run, Action::Duplicate { message });
     }
-    assert_eq!(on_way(&run, 1, 2).len(), 256);
+    assert_eq!(in_flight_between(&run, 1, 2).len(), 256);
     let why = run.act(Action::Duplicate { message }).unwrap_err().to_string();
     assert_eq!(why, format!("the message {message} has reached the limit of 255 duplicates"));
-    assert_eq!(on_way(&run, 1, 2).len(), 256);
+    assert_eq!(in_flight_between(&run, 1, 2).len(), 256);
 }

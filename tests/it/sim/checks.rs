@@ -4,10 +4,12 @@
 use crate::common;
 
 use common::*;
-use wavetank::check::{Checker, Property, Violation};
+use wavetank::check::{Property, PropertyChecker, Violation};
 use wavetank::kv::Op;
-use wavetank::raft::{Change, Index, RoleName, Rule, Rules};
-use wavetank::sim::{Action, ClientId, Endpoint, Event, EventId, PacketName, Setup, Stepped, TookEffect};
+use wavetank::raft::{ConfigChange, Index, RoleName, Rule, Rules};
+use wavetank::sim::{
+    Action, ClientId, Endpoint, Event, EventId, ExecutedCommand, PacketName, Setup, StepReport,
+};
 use wavetank::timeline::{Recording, Run};
 
 /// Three servers with one entry.
@@ -25,13 +27,13 @@ fn shipped(name: &str) -> Run {
 
 /// Starts a run in manual mode from a state, with these rules off.
 fn by_hand(start: &str, off: &[Rule]) -> Run {
-    still(&without(&Setup::new(5, 1), off), start)
+    manual_state(&without(&Setup::new(5, 1), off), start)
 }
 
 #[track_caller]
 fn fallen(run: &Run, property: Property) -> &Violation {
     let found = run.violations().iter().find(|violation| violation.property == property);
-    found.unwrap_or_else(|| panic!("{property} is to fall: {:?}\n{}", run.violations(), story(run)))
+    found.unwrap_or_else(|| panic!("{property} is to fall: {:?}\n{}", run.violations(), recent_events(run)))
 }
 
 /// Describes the part of an event that matters to the properties: `S1 leads term 2`.
@@ -127,9 +129,9 @@ fn a_leader_that_changes_its_log_is_named_with_its_election() {
         let mut checker = run.checker().clone();
         let event = EventId(run.world().events() - 1);
         let log_from = Some(Index(from));
-        checker.look(
+        checker.check_step(
             run.world(),
-            &Stepped {
+            &StepReport {
                 event,
                 server: Some(s(1)),
                 client: None,
@@ -329,7 +331,7 @@ fn joining() -> Run {
     for server in [4, 5] {
         act(&mut run, Action::Boot { server: s(server) });
     }
-    let change = Change::Joint { voters: set("145"), learners: set(""), manual: true };
+    let change = ConfigChange::Joint { voters: set("145"), learners: set(""), manual: true };
     act(&mut run, Action::Change { change, at: Some(s(1)) });
     settle(&mut run);
     deliver(&mut run, 1, 2);
@@ -392,7 +394,7 @@ fn a_second_vote_is_named_with_the_first() {
 fn vote_twice(off: &[Rule]) -> Run {
     let mut run = by_hand(THREE, off);
     time_out(&mut run, 1);
-    let (message, _) = on_way(&run, 1, 2)[0];
+    let (message, _) = in_flight_between(&run, 1, 2)[0];
     act(&mut run, Action::Deliver { message });
     assert_eq!(server(&run, 2).node.voted_for(), Some(s(1)));
     crash(&mut run, 2);
@@ -437,14 +439,15 @@ fn a_commit_index_behind_the_end_of_the_log_is_named() {
         propose(&mut run, 1, "a");
         propose(&mut run, 1, "b");
         settle(&mut run);
-        let requests: Vec<PacketName> = on_way(&run, 1, 2).into_iter().map(|(name, _)| name).collect();
+        let requests: Vec<PacketName> =
+            in_flight_between(&run, 1, 2).into_iter().map(|(name, _)| name).collect();
         // The second request, with both entries, overtakes the first. Both are committed, as S2 hears.
         act(&mut run, Action::Deliver { message: requests[1] });
         settle(&mut run);
         deliver(&mut run, 2, 1);
         act(&mut run, Action::Send { from: s(1), to: s(2), empty: false });
         settle(&mut run);
-        let heartbeat = on_way(&run, 1, 2).last().expect("it was sent").0;
+        let heartbeat = in_flight_between(&run, 1, 2).last().expect("it was sent").0;
         act(&mut run, Action::Deliver { message: heartbeat });
         settle(&mut run);
         assert_eq!(commit(&run, 2), 3);
@@ -481,7 +484,7 @@ fn a_server_that_comes_up_with_an_older_configuration_is_named() {
         let mut run = by_hand(LED, &[]);
         replicate(&mut run, 1, 2);
         act(&mut run, Action::Boot { server: s(4) });
-        act(&mut run, Action::Change { change: Change::Add(s(4)), at: Some(s(1)) });
+        act(&mut run, Action::Change { change: ConfigChange::Add(s(4)), at: Some(s(1)) });
         settle(&mut run);
         if !off.is_empty() {
             act(&mut run, Action::SetRules { off: Rules::without(off) });
@@ -504,7 +507,7 @@ fn a_configuration_that_is_cut_off_gives_way_to_the_one_before() {
     let mut run = by_hand(LED, &[]);
     replicate(&mut run, 1, 2);
     act(&mut run, Action::Boot { server: s(4) });
-    act(&mut run, Action::Change { change: Change::Add(s(4)), at: Some(s(1)) });
+    act(&mut run, Action::Change { change: ConfigChange::Add(s(4)), at: Some(s(1)) });
     settle(&mut run);
     drop_all(&mut run, |_| true);
     assert_eq!(server(&run, 1).node.configuration().voters, set("1234"));
@@ -571,10 +574,10 @@ fn a_command_that_is_applied_on_every_server_and_once_more_after_a_restart_took_
     assert_eq!(run.violations(), []);
     // Each execution was reported to the checker.
     let index = Index(3);
-    let twice = [TookEffect { index: index.next(), client: ClientId(1), serial: 2 }];
+    let twice = [ExecutedCommand { index: index.next(), client: ClientId(1), serial: 2 }];
     let event = EventId(run.world().events() - 1);
-    let mut checker: Checker = run.checker().clone();
-    let step = Stepped {
+    let mut checker: PropertyChecker = run.checker().clone();
+    let step = StepReport {
         event,
         server: Some(s(3)),
         client: None,
@@ -583,7 +586,7 @@ fn a_command_that_is_applied_on_every_server_and_once_more_after_a_restart_took_
         reborn: false,
         took_effect: &twice,
     };
-    checker.look(run.world(), &step);
+    checker.check_step(run.world(), &step);
     assert_eq!(checker.violations().len(), 1);
 }
 

@@ -4,29 +4,29 @@ use crate::common;
 
 use common::s;
 use proptest::prelude::*;
-use wavetank::check::Checker;
-use wavetank::explain::{Scene, difference, sentence};
-use wavetank::explore::{Plan, weather};
+use wavetank::check::PropertyChecker;
+use wavetank::explain::{TraceContext, difference, sentence};
+use wavetank::explore::{FaultPlan, inject_faults};
 use wavetank::kv::Op;
 use wavetank::raft::Rules;
 use wavetank::sim::{Action, Setup, World};
-use wavetank::timeline::compare::{Comparing, Comparison, Difference, Knows};
-use wavetank::timeline::{Actor, Recording, Run, Start, Target, Timeline};
+use wavetank::timeline::compare::{FinalDifference, RequestProgress, RunComparer, RunComparison};
+use wavetank::timeline::{Recording, Run, RunDriver, SeekTarget, StartState, Timeline};
 
-fn compare(one: &Recording, other: &Recording) -> Comparison {
-    done(Comparing::new([one, other]).unwrap())
+fn compare(one: &Recording, other: &Recording) -> RunComparison {
+    done(RunComparer::new([one, other]).unwrap())
 }
 
-fn done(mut comparing: Comparing) -> Comparison {
+fn done(mut comparing: RunComparer) -> RunComparison {
     loop {
         // The size of a slice makes no difference.
-        if let Some(comparison) = comparing.go_on(7) {
+        if let Some(comparison) = comparing.advance(7) {
             return comparison;
         }
     }
 }
 
-fn told(comparison: &Comparison) -> Vec<String> {
+fn told(comparison: &RunComparison) -> Vec<String> {
     comparison.differences.iter().map(|it| difference(it, ["A", "B"])).collect()
 }
 
@@ -75,7 +75,7 @@ fn a_message_that_is_lost_is_the_first_difference() {
     let parting = comparison.parting.as_ref().expect("they part");
     assert_eq!(parting.same, before.world().events());
     let event = parting.first[1].as_ref().unwrap();
-    let words = sentence(event, Scene::of(&parting.runs[1])).to_string();
+    let words = sentence(event, TraceContext::of(&parting.runs[1])).to_string();
     assert!(words.contains(&message.to.to_string()), "{words}");
     assert_eq!(comparison.tapes[1].events(), dropped.world().events());
 }
@@ -92,15 +92,18 @@ fn what_differs_at_the_end_is_said() {
     let comparison = compare(&one.recording(), &other.recording());
     let all = &comparison.differences;
     let text = told(&comparison).join("\n");
-    assert!(all.iter().any(|it| matches!(it, Difference::Leader(_, [None, Some(_)]))), "{text}");
+    assert!(all.iter().any(|it| matches!(it, FinalDifference::Leader(_, [None, Some(_)]))), "{text}");
     assert!(
         all.iter().any(
-            |it| matches!(it, Difference::Server(id, [_, Some(is)]) if *id == leader && is.role.is_none())
+            |it| matches!(it, FinalDifference::Server(id, [_, Some(is)]) if *id == leader && is.role.is_none())
         ),
         "{text}"
     );
     assert!(
-        all.iter().any(|it| matches!(it, Difference::Request(_, _, _, [Knows::Over(_), Knows::NotAsked]))),
+        all.iter().any(|it| matches!(
+            it,
+            FinalDifference::Request(_, _, _, [RequestProgress::Over(_), RequestProgress::NotAsked])
+        )),
         "{text}"
     );
     assert!(
@@ -114,8 +117,9 @@ fn what_differs_at_the_end_is_said() {
 
 #[test]
 fn runs_that_begin_differently_have_nothing_in_common() {
-    let two = ["S1:F1 11 / S2:F1 1", "S1:F2 12 / S2:F1 1"]
-        .map(|state| Run::from_start(&Setup::new(2, 1), Start::State(state.into())).unwrap().recording());
+    let two = ["S1:F1 11 / S2:F1 1", "S1:F2 12 / S2:F1 1"].map(|state| {
+        Run::from_start(&Setup::new(2, 1), StartState::State(state.into())).unwrap().recording()
+    });
     let comparison = compare(&two[0], &two[1]);
     assert_eq!(comparison.parting.as_ref().map(|parting| parting.same), Some(0));
     assert_eq!(
@@ -129,25 +133,29 @@ fn runs_that_begin_differently_have_nothing_in_common() {
 
 #[test]
 fn branches_are_compared_from_where_they_part() {
-    let mut timeline = Timeline::new(&Setup::new(3, 7), Start::Empty).unwrap();
+    let mut timeline = Timeline::new(&Setup::new(3, 7), StartState::Empty).unwrap();
     timeline.run_until(3_000_000);
     let main = timeline.branch().id();
-    while !timeline.seek(Target::Time(2_000_000), 5000) {}
+    while !timeline.seek(SeekTarget::Time(2_000_000), 5000) {}
     let events = timeline.run().world().events();
     timeline.act(Action::Crash { server: s(1) }).unwrap();
     timeline.run_until(3_000_000);
     let branch = timeline.branch().id();
     assert_ne!(main, branch);
-    let comparison = done(Comparing::branches(&timeline, [main, branch]).unwrap());
+    let comparison = done(RunComparer::branches(&timeline, [main, branch]).unwrap());
     let plain = compare(timeline.find_branch(main).unwrap().recording(), timeline.recording());
-    let parted = |it: &Comparison| it.parting.as_ref().map(|parting| parting.same);
+    let parted = |it: &RunComparison| it.parting.as_ref().map(|parting| parting.same);
     assert_eq!(parted(&comparison), Some(events));
     assert_eq!((parted(&plain), &plain.tapes), (Some(events), &comparison.tapes));
-    let ended = |it: &Comparison| {
-        it.differences.iter().filter(|it| !matches!(it, Difference::Request(..))).cloned().collect::<Vec<_>>()
+    let ended = |it: &RunComparison| {
+        it.differences
+            .iter()
+            .filter(|it| !matches!(it, FinalDifference::Request(..)))
+            .cloned()
+            .collect::<Vec<_>>()
     };
     assert_eq!(ended(&plain), ended(&comparison));
-    assert_eq!(Comparing::branches(&timeline, [main, main]).map(done).unwrap().differences, []);
+    assert_eq!(RunComparer::branches(&timeline, [main, main]).map(done).unwrap().differences, []);
 }
 
 proptest! {
@@ -156,12 +164,12 @@ proptest! {
     /// A fault run and a copy with something removed diverge at the first differing action.
     #[test]
     fn storms_part_where_an_action_is_left_out(seed in 0..1000_u64, out in any::<prop::sample::Index>()) {
-        let (setup, actions) = Plan::All.draw(seed, 3, 4_000_000, Rules::ALL_ON, |_| {});
+        let (setup, actions) = FaultPlan::All.sample(seed, 3, 4_000_000, Rules::ALL_ON, |_| {});
         let mut world = World::new(&setup);
-        let mut checker = Checker::new(&world);
-        let done = weather(&mut world, actions, 4_000_000, &mut checker);
+        let mut checker = PropertyChecker::new(&world);
+        let done = inject_faults(&mut world, actions, 4_000_000, &mut checker);
         prop_assume!(!done.is_empty());
-        let mut whole = Recording::new(world.setup().clone(), Start::Empty);
+        let mut whole = Recording::new(world.setup().clone(), StartState::Empty);
         whole.actions = done;
         whole.end = wavetank::timeline::moment(&world);
         let mut less = whole.clone();

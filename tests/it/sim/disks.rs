@@ -6,7 +6,7 @@ use common::*;
 use serde_json::json;
 use wavetank::check::Property;
 use wavetank::raft::{Rule, Rules, ServerId, TimerRange};
-use wavetank::sim::{Action, Options, Outcome, Refusal, Setup, What};
+use wavetank::sim::{Action, ActionRefusal, EventKind, RequestOutcome, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 const LED: &str = "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1";
@@ -16,8 +16,8 @@ fn exactly(us: u64) -> TimerRange {
 }
 
 /// Each disk takes 1 ms for a write.
-fn setup(change: impl Fn(&mut Options)) -> Setup {
-    let mut options = Options { fsync: exactly(1000), ..Options::default() };
+fn setup(change: impl Fn(&mut SimOptions)) -> Setup {
+    let mut options = SimOptions { fsync: exactly(1000), ..SimOptions::default() };
     change(&mut options);
     Setup { options, ..Setup::new(3, 1) }
 }
@@ -48,7 +48,7 @@ fn durable(run: &Run, n: u8) -> u64 {
 /// Returns when a server's writes became durable, in milliseconds after `from_us`.
 fn synced_ms(run: &Run, n: u8, from_us: u64) -> Vec<u64> {
     let of = |event: &&std::sync::Arc<wavetank::sim::Event>| {
-        event.server == Some(s(n)) && event.at_us >= from_us && matches!(event.what, What::Synced { .. })
+        event.server == Some(s(n)) && event.at_us >= from_us && matches!(event.what, EventKind::Synced { .. })
     };
     run.events().iter().filter(of).map(|event| (event.at_us - from_us) / 1000).collect()
 }
@@ -63,7 +63,7 @@ fn an_entry_is_committed_by_the_followers_copies_while_the_leaders_disk_is_slow(
     assert!(committed_us < 60_000, "{committed_us} µs");
     assert_eq!((durable(&run, 1), durable(&run, 2), durable(&run, 3)), (1, 2, 2));
     until(&mut run, 100, "the client knows", |run| outcome(run).is_some());
-    assert_eq!(outcome(&run), Some(Outcome::Done(wavetank::kv::Output::Done)));
+    assert_eq!(outcome(&run), Some(RequestOutcome::Done(wavetank::kv::KvOutput::Done)));
     wait(&mut run, 2800);
     assert_eq!(durable(&run, 1), 1, "its own copy counts only later");
     wait(&mut run, 200);
@@ -94,7 +94,7 @@ fn the_range_of_one_disk_is_its_own_and_stays_through_crash_and_restart() {
     act(&mut run, takes(2, TimerRange { min_us: 40_000, max_us: 60_000 }));
     crash(&mut run, 2);
     restart(&mut run, 2);
-    let options = Options { fsync: exactly(2000), ..run.world().options().clone() };
+    let options = SimOptions { fsync: exactly(2000), ..run.world().options().clone() };
     act(&mut run, Action::SetOptions { options: options.into() });
     wait(&mut run, 200);
     let from_us = run.world().now_us();
@@ -219,12 +219,12 @@ fn what_a_disk_can_not_be_is_refused_in_a_sentence() {
     assert_eq!(why(&run, takes(4, exactly(1))), "there is no S4; the servers are S1 to S3");
     assert_eq!(why(&run, stalls(4, 1)), "there is no S4; the servers are S1 to S3");
     let same = |fsync| Action::SetDisk { server: s(2), lies: false, fsync };
-    assert_eq!(run.world().check(&same(None)), Err(Refusal::Already));
+    assert_eq!(run.world().check(&same(None)), Err(ActionRefusal::Already));
     act(&mut run, takes(2, exactly(0)));
-    assert_eq!(run.world().check(&takes(2, exactly(0))), Err(Refusal::Already));
+    assert_eq!(run.world().check(&takes(2, exactly(0))), Err(ActionRefusal::Already));
     assert_eq!(run.world().check(&same(None)), Ok(()));
     act(&mut run, stall(500));
-    assert_eq!(run.world().check(&stall(500)), Err(Refusal::Already), "it stalls as long already");
+    assert_eq!(run.world().check(&stall(500)), Err(ActionRefusal::Already), "it stalls as long already");
     assert_eq!(run.world().check(&stall(501)), Ok(()));
     crash(&mut run, 2);
     assert_eq!(run.world().check(&stall(501)), Ok(()), "a disk is there though its server is down");
@@ -240,7 +240,7 @@ fn a_slow_disk_is_within_the_fault_model_and_within_the_paper() {
     for action in [takes(1, exactly(9)), stalls(1, 9)] {
         assert!(!action.is_outside_fault_model(Rules::ALL_ON) && !action.is_beyond_paper(), "{action:?}");
     }
-    let mut run = led_with(&Setup { options: Options::paper(), ..setup(|_| {}) });
+    let mut run = led_with(&Setup { options: SimOptions::paper(), ..setup(|_| {}) });
     act(&mut run, takes(1, exactly(9)));
     act(&mut run, stalls(1, 9));
 }
@@ -279,8 +279,8 @@ fn where_the_disks_of_a_majority_are_slow_or_stall_nobody_promises_a_leader() {
 
 #[test]
 fn that_the_disk_is_why_elections_fail_is_said() {
-    let told = |change: fn(&mut Options)| setup(change).options.warnings();
-    let slow = |us| move |options: &mut Options| options.fsync = exactly(us);
+    let told = |change: fn(&mut SimOptions)| setup(change).options.warnings();
+    let slow = |us| move |options: &mut SimOptions| options.fsync = exactly(us);
     assert_eq!(told(|_| {}), [] as [String; 0]);
     let warnings = setup(slow(60_000)).options.warnings();
     assert!(
@@ -291,7 +291,7 @@ fn that_the_disk_is_why_elections_fail_is_said() {
     assert!(matches!(&warnings[..], [_, two] if two.contains("(D3.8)")), "{warnings:?}");
     let warnings = told(|options| (options.write_before_send, options.fsync) = (true, exactly(90_000)));
     assert!(warnings.iter().any(|one| one.contains("depose a working leader")), "{warnings:?}");
-    let options = Options::default();
+    let options = SimOptions::default();
     assert_eq!(options.warnings_of_disk(exactly(60_000)), setup(slow(60_000)).options.warnings());
     assert_eq!(options.warnings_of_disk(exactly(10)), [] as [String; 0]);
 }

@@ -5,21 +5,21 @@ use serde_json::{Value, json};
 use wavetank::raft::ServerId;
 use wavetank::sim::{Action, Digest, Setup};
 use wavetank::timeline::{
-    BRANCHES_MAX, BranchData, Caption, DOCUMENT_ACTIONS_MAX, DigestMark, Document, Opening, Recording, Stamp,
-    Stamped, Start,
+    BRANCHES_MAX, BranchData, Caption, DOCUMENT_ACTIONS_MAX, DigestMark, InitialPlayback, Recording,
+    RunDocument, RunTimestamp, StartState, TimedAction,
 };
 
 fn recording() -> Recording {
-    let when = Stamp { at_us: 400_000, k: 0 };
+    let when = RunTimestamp { at_us: 400_000, k: 0 };
     let action = Action::Crash { server: ServerId::first(1).next().unwrap() };
-    let actions = vec![Stamped { when, action }];
-    let end = Stamp { at_us: 900_000, k: 0 };
-    Recording { actions, end, ..Recording::new(Setup::new(3, 7), Start::Empty) }
+    let actions = vec![TimedAction { when, action }];
+    let end = RunTimestamp { at_us: 900_000, k: 0 };
+    Recording { actions, end, ..Recording::new(Setup::new(3, 7), StartState::Empty) }
 }
 
 /// Returns a document with two branches that uses every field.
-fn document() -> Document {
-    let mut document = Document::of(recording());
+fn document() -> RunDocument {
+    let mut document = RunDocument::of(recording());
     document.name = "Two leaders — “at last” <b>".into();
     document.branches[0].marks =
         vec![DigestMark { events: 5, digest: Digest(7) }, DigestMark { events: 9, digest: Digest(u64::MAX) }];
@@ -32,7 +32,7 @@ fn document() -> Document {
         captions: vec![Caption { until: 30, text: "S1 leads.".into() }],
     });
     document.current = 1;
-    document.open = Opening { events: Some(20), playing: true };
+    document.open = InitialPlayback { events: Some(20), playing: true };
     document
 }
 
@@ -41,23 +41,23 @@ fn a_document_reads_back_as_it_was_written() {
     let document = document();
     let text = document.to_json();
     assert!(text.contains(r#""digest": "0000000000000007""#), "{text}");
-    assert_eq!(Document::from_text(&text), Ok(document.clone()));
-    assert_eq!(Document::from_text(&format!("\u{feff}\n {text}\n")), Ok(document.clone()));
+    assert_eq!(RunDocument::from_text(&text), Ok(document.clone()));
+    assert_eq!(RunDocument::from_text(&format!("\u{feff}\n {text}\n")), Ok(document.clone()));
     assert_eq!(document.branch(), Some(&document.branches[1]));
 }
 
 #[test]
 fn a_plain_recording_is_a_document_of_one_branch_that_opens_at_its_end() {
     let recording = recording();
-    let document = Document::from_text(&recording.to_json()).unwrap();
-    assert_eq!(document, Document::of(recording));
-    assert_eq!(document.open, Opening { events: None, playing: false });
+    let document = RunDocument::from_text(&recording.to_json()).unwrap();
+    assert_eq!(document, RunDocument::of(recording));
+    assert_eq!(document.open, InitialPlayback { events: None, playing: false });
     assert_eq!(document.check(), Ok(()));
 }
 
 #[test]
 fn what_need_not_be_said_is_left_out_and_read_as_nothing() {
-    let text = Document::of(recording()).to_json();
+    let text = RunDocument::of(recording()).to_json();
     for name in ["parent", "fork", "marks", "captions", "\"events\""] {
         assert!(!text.contains(name), "{name} in {text}");
     }
@@ -65,7 +65,7 @@ fn what_need_not_be_said_is_left_out_and_read_as_nothing() {
     for name in ["name", "current", "open"] {
         value.as_object_mut().unwrap().remove(name);
     }
-    assert_eq!(Document::from_text(&value.to_string()), Ok(Document::of(recording())));
+    assert_eq!(RunDocument::from_text(&value.to_string()), Ok(RunDocument::of(recording())));
 }
 
 /// A document with one thing changed in its JSON.
@@ -150,7 +150,7 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
     ];
     for (pointer, value, expected) in table {
         let text = changed(pointer, value);
-        let why = Document::from_text(&text).expect_err(pointer).to_string();
+        let why = RunDocument::from_text(&text).expect_err(pointer).to_string();
         assert!(why.contains(expected), "{pointer}: {why}");
         assert!(why.ends_with(['.', '?']) && why.len() < 600, "{pointer}: {why}");
     }
@@ -159,13 +159,13 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
 #[test]
 fn a_document_of_a_later_version_says_so_whatever_else_stands_in_it() {
     let text = r#"{"wavetank":3,"worlds":[{"seed":7.5}],"branches":"elsewhere"}"#;
-    let why = Document::from_text(text).unwrap_err().to_string();
+    let why = RunDocument::from_text(text).unwrap_err().to_string();
     assert!(why.contains("version 3") && why.contains("Reload the page"), "{why}");
     // A branch's recording may be newer too, with unknown actions.
     let mut newer: Value =
         serde_json::from_str(&changed("/branches/1/recording/semantics", json!(3))).unwrap();
     newer["branches"][1]["recording"]["actions"] = json!([{"when": {"atUs": 0}, "action": {"freeze": {}}}]);
-    let why = Document::from_text(&newer.to_string()).unwrap_err().to_string();
+    let why = RunDocument::from_text(&newer.to_string()).unwrap_err().to_string();
     assert!(
         why.starts_with("Branch 2 of this run cannot be opened. The recording was made by a later version"),
         "{why}"
@@ -176,30 +176,30 @@ fn a_document_of_a_later_version_says_so_whatever_else_stands_in_it() {
 #[test]
 fn a_document_with_too_many_actions_is_refused_before_all_of_it_is_read() {
     let action = r#"{"when":{"atUs":0},"action":"heal"}"#;
-    let start = serde_json::to_string(&Recording::new(Setup::new(3, 7), Start::Empty)).unwrap();
+    let start = serde_json::to_string(&Recording::new(Setup::new(3, 7), StartState::Empty)).unwrap();
     let actions = vec![action; DOCUMENT_ACTIONS_MAX / 4 + 1].join(",");
     let recording = start.replace(r#""actions":[]"#, &format!(r#""actions":[{actions}]"#));
     let branch = format!(r#"{{"recording":{recording}}}"#);
     // Parsing stops after the fourth branch.
     let text = format!(r#"{{"wavetank":1,"branches":[{branch},{branch},{branch},{branch},"and so on"]}}"#);
-    let why = Document::from_text(&text).unwrap_err().to_string();
+    let why = RunDocument::from_text(&text).unwrap_err().to_string();
     assert!(why.contains("more than 200,000 actions across all branches"), "{why}");
 }
 
 #[test]
 fn what_is_no_run_at_all_is_told_from_a_broken_one() {
     for text in ["", "  \n", "[]", "hello", "\u{1f980}", "<html>", "{}", r#"{"name":"package"}"#] {
-        let why = Document::from_text(text).unwrap_err().to_string();
+        let why = RunDocument::from_text(text).unwrap_err().to_string();
         assert!(why.starts_with("This is not a Wavetank run"), "{text}: {why}");
     }
     for text in ["{", r#"{"wavetank":1"#, r#"{"wavetank":1,"branches":[{"recording""#] {
-        let why = Document::from_text(text).unwrap_err().to_string();
+        let why = RunDocument::from_text(text).unwrap_err().to_string();
         assert!(why.contains("is incomplete") && why.contains("line 1 column"), "{text}: {why}");
         assert!(why.contains("It may have been cut off"), "{text}: {why}");
     }
     // These texts are complete but invalid, so the error must not call them truncated.
     for text in [r#"{"format":1}"#, r#"{"format":"1"}"#, r#"{"wavetank":1,"branches":7}"#] {
-        let why = Document::from_text(text).unwrap_err().to_string();
+        let why = RunDocument::from_text(text).unwrap_err().to_string();
         assert!(why.contains("not a valid Wavetank") && why.contains("line 1 column"), "{text}: {why}");
         assert!(why.contains("Was it edited") && !why.contains("cut off"), "{text}: {why}");
     }

@@ -2,8 +2,8 @@
 //! keeps.
 
 use std::collections::BTreeSet;
-use wavetank::check::goal::{Goal, GoalError, Lookout, Memory, Scene, words};
-use wavetank::check::{Checker, Property};
+use wavetank::check::goal::{Goal, GoalContext, GoalMemory, GoalMonitor, GoalParseError, words};
+use wavetank::check::{Property, PropertyChecker};
 use wavetank::kv::Op;
 use wavetank::raft::{Index, Node, Rule, Rules, ServerId, Term};
 use wavetank::sim::{Action, Setup, World, notation};
@@ -11,35 +11,38 @@ use wavetank::timeline::Run;
 
 /// Moments of a run, each given by its whole state.
 #[derive(Default)]
-struct Story(Vec<(World, Checker)>);
+struct StateSequence(Vec<(World, PropertyChecker)>);
 
-impl Story {
+impl StateSequence {
     fn then(&mut self, state: &str, rules_off: Rules) {
         let states = notation::parse(state).unwrap_or_else(|why| panic!("{state}: {why}"));
         let setup = Setup { rules_off, ..Setup::new(states.len() as u8, 1) };
         let world = World::in_state(&setup, &states).unwrap();
-        let checker = Checker::new(&world);
+        let checker = PropertyChecker::new(&world);
         self.0.push((world, checker));
     }
 
     /// Evaluates the goal in the last state, with a monitor that has seen all states.
     fn says(&self, goal: &Goal) -> bool {
-        let mut lookout = Lookout::new(goal.clone());
-        (1..=self.0.len()).map(|upto| lookout.look(&Seen(&self.0[..upto]))).last().expect("there is a moment")
+        let mut lookout = GoalMonitor::new(goal.clone());
+        (1..=self.0.len())
+            .map(|upto| lookout.observe(&StatesSoFar(&self.0[..upto])))
+            .last()
+            .expect("there is a moment")
     }
 }
 
 /// The moments so far; the last one is the present.
-struct Seen<'a>(&'a [(World, Checker)]);
+struct StatesSoFar<'a>(&'a [(World, PropertyChecker)]);
 
-impl Seen<'_> {
-    fn now(&self) -> (&World, &Checker) {
+impl StatesSoFar<'_> {
+    fn now(&self) -> (&World, &PropertyChecker) {
         let (world, checker) = self.0.last().expect("there is a moment");
         (world, checker)
     }
 }
 
-impl Scene for Seen<'_> {
+impl GoalContext for StatesSoFar<'_> {
     fn servers(&self) -> u8 {
         self.now().servers()
     }
@@ -73,17 +76,17 @@ fn goal(text: &str) -> Goal {
     text.parse().unwrap_or_else(|why| panic!("‘{text}’, {why}"))
 }
 
-fn error(text: &str) -> GoalError {
+fn error(text: &str) -> GoalParseError {
     text.parse::<Goal>().map_or_else(|why| why, |goal| panic!("‘{text}’ is a goal: {goal}"))
 }
 
 /// Calls `each` for every example in the manual, with its goal, expected result and preceding states.
-fn manual(mut each: impl FnMut(&str, bool, &Story)) {
+fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
     let manual = include_str!("../../../docs/goals.md");
-    let (mut story, mut inside) = (Story::default(), false);
+    let (mut story, mut inside) = (StateSequence::default(), false);
     for line in manual.lines() {
         match line {
-            "```goals" => (story, inside) = (Story::default(), true),
+            "```goals" => (story, inside) = (StateSequence::default(), true),
             "```" => inside = false,
             _ if !inside => {}
             _ => match line.split_once(' ').expect("an example has several words") {
@@ -247,7 +250,7 @@ fn a_goal_says_what_it_has_to_remember_and_whether_it_tells_servers_apart() {
 
 #[test]
 fn what_is_remembered_of_one_value_is_not_remembered_of_another() {
-    let mut story = Story::default();
+    let mut story = StateSequence::default();
     story.then("S1:L1 1 / S2:F1 / S3:F1", Rules::ALL_ON);
     story.then("S1:F2 / S2:L2 2 / S3:F1", Rules::ALL_ON);
     story.then("S1:F2 / S2:F2 / S3:F2", Rules::ALL_ON);
@@ -267,13 +270,16 @@ fn what_is_remembered_of_one_value_is_not_remembered_of_another() {
         assert_eq!(story.says(&goal(text)), answer, "{text}");
     }
     let forgetful = goal("once(role(S1) = leader)");
-    assert!(!forgetful.holds(&Seen(&story.0), Memory::default()), "without its memory it knows the present");
+    assert!(
+        !forgetful.holds(&StatesSoFar(&story.0), GoalMemory::default()),
+        "without its memory it knows the present"
+    );
 }
 
 #[test]
 fn who_can_win_is_decided_by_the_rules_in_force() {
     let says = |state: &str, text: &str, off: &[Rule]| {
-        let mut story = Story::default();
+        let mut story = StateSequence::default();
         story.then(state, Rules::without(off));
         story.says(&goal(text))
     };
@@ -297,13 +303,14 @@ fn a_timed_run_is_a_scene_with_servers_that_ask_before_they_stand_and_with_snaps
     run.act(Action::Crash { server: ServerId::first(3).next().unwrap() }).unwrap();
     let can_win = goal("count(s: canWin(s)) = 2");
     assert!(
-        can_win.holds(&(run.world(), run.checker()), Memory::default()),
+        can_win.holds(&(run.world(), run.checker()), GoalMemory::default()),
         "two of three ask each other twice"
     );
     let mut run = Run::new(&setup).unwrap();
-    assert!(goal("all s: canWin(s)").holds(&(run.world(), run.checker()), Memory::default()));
+    assert!(goal("all s: canWin(s)").holds(&(run.world(), run.checker()), GoalMemory::default()));
     run.run_until(2_000_000);
-    let scene = |run: &Run, text: &str| goal(text).holds(&(run.world(), run.checker()), Memory::default());
+    let scene =
+        |run: &Run, text: &str| goal(text).holds(&(run.world(), run.checker()), GoalMemory::default());
     assert!(
         scene(&run, "leaders = 1 and any t in 1..9: leaderOf(t) != none"),
         "{}",

@@ -6,25 +6,25 @@
 //! regenerates the second, which changes whenever a bug in the protocol is fixed.
 
 use crate::common::golden_links as golden;
-use crate::common::sessions;
+use crate::common::sample_documents;
 
 use golden::{all_open_and_come_to_the_same, earlier, end_of, links};
+use sample_documents::{mark, session, with_marks};
 use serde_json::json;
-use sessions::{mark, session, with_marks};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use wavetank::raft::{Rule, Rules};
-use wavetank::sim::{Action, Options, Seed, Setup, chaos};
-use wavetank::timeline::{BranchData, Caption, Document, Opening, Recording, Run, Start};
+use wavetank::sim::{Action, Seed, Setup, SimOptions, chaos};
+use wavetank::timeline::{BranchData, Caption, InitialPlayback, Recording, Run, RunDocument, StartState};
 
 /// Builds a setup from options in JSON.
 fn setup(servers: u8, seed: u64, options: serde_json::Value) -> Setup {
-    let options: Options = serde_json::from_value(options).expect("these are options");
+    let options: SimOptions = serde_json::from_value(options).expect("these are options");
     Setup { options, ..Setup::new(servers, seed) }
 }
 
 /// Applies these actions 150 ms apart, and then runs for another second.
-fn done(setup: &Setup, start: Start, actions: &[serde_json::Value]) -> Document {
+fn done(setup: &Setup, start: StartState, actions: &[serde_json::Value]) -> RunDocument {
     let mut run = Run::from_start(setup, start).expect("it makes a run");
     let mut marks = Vec::new();
     run.run_until(400_000);
@@ -40,18 +40,18 @@ fn done(setup: &Setup, start: Start, actions: &[serde_json::Value]) -> Document 
     with_marks(run.recording(), &marks)
 }
 
-fn state(text: &str) -> Start {
-    Start::State(text.into())
+fn state(text: &str) -> StartState {
+    StartState::State(text.into())
 }
 
 /// Every kind of start, options, actions, broken rules, openings and branches.
-fn documents() -> Vec<(String, Document)> {
+fn documents() -> Vec<(String, RunDocument)> {
     let plain = |servers, seed| setup(servers, seed, json!({}));
     let put = |value: &str| json!({"submit": {"op": {"put": {"key": "x", "value": value}}}});
-    let mut all: Vec<(String, Document)> = vec![
-        ("nothing done yet".into(), with_marks(Recording::new(plain(5, 7), Start::Empty), &[])),
-        ("one server".into(), done(&plain(1, 1), Start::Empty, &[put("1")])),
-        ("nine servers, the largest seed".into(), done(&plain(9, u64::MAX), Start::Empty, &[put("1")])),
+    let mut all: Vec<(String, RunDocument)> = vec![
+        ("nothing done yet".into(), with_marks(Recording::new(plain(5, 7), StartState::Empty), &[])),
+        ("one server".into(), done(&plain(1, 1), StartState::Empty, &[put("1")])),
+        ("nine servers, the largest seed".into(), done(&plain(9, u64::MAX), StartState::Empty, &[put("1")])),
         (
             "Figure 7".into(),
             done(
@@ -74,7 +74,7 @@ fn documents() -> Vec<(String, Document)> {
             "crash, restart, pause, resume, step down".into(),
             done(
                 &plain(5, 11),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"crash": {"server": "S1"}}),
                     json!({"restart": {"server": "S1"}}),
@@ -89,7 +89,7 @@ fn documents() -> Vec<(String, Document)> {
             "links: cut, mend, partition, heal, slow, misled".into(),
             done(
                 &plain(5, 12),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"cut": {"from": "S1", "to": "S2"}}),
                     json!({"mend": {"from": "S1", "to": "S2"}}),
@@ -106,7 +106,7 @@ fn documents() -> Vec<(String, Document)> {
             "every operation and timer".into(),
             done(
                 &plain(3, 13),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     put("é🦀"),
                     json!({"submit": {"op": {"get": {"key": "x"}}, "to": "S2"}}),
@@ -143,7 +143,7 @@ fn documents() -> Vec<(String, Document)> {
             "members: boot, learner, add, joint, transfer, remove".into(),
             done(
                 &setup(3, 15, json!({"noop": true, "catchUpRounds": 5})),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"boot": {"server": "S4"}}),
                     json!({"change": {"change": {"learner": "S4"}}}),
@@ -159,7 +159,7 @@ fn documents() -> Vec<(String, Document)> {
             "disks and clocks: snapshot, tear, wipe, lies, drift".into(),
             done(
                 &setup(5, 16, json!({"snapshotEvery": 4, "snapshotChunk": 64, "workloadEveryUs": 30000})),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"snapshot": {"server": "S1"}}),
                     json!({"tear": {"server": "S2"}}),
@@ -175,7 +175,7 @@ fn documents() -> Vec<(String, Document)> {
             "other options and rules on the way".into(),
             done(
                 &plain(5, 17),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"setOptions": {"options": {"heartbeatUs": 30000, "window": 8, "backtracking": "conflictHints"}}}),
                     put("1"),
@@ -196,7 +196,7 @@ fn documents() -> Vec<(String, Document)> {
                         "sessions": true, "sessionLife": 50, "reads": "lease", "workloadEveryUs": 20000, "writeBeforeSend": true,
                     }),
                 ),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"submit": {"op": {"get": {"key": "x"}}, "mode": "readIndex"}}),
                     json!({"submit": {"op": {"get": {"key": "x"}}, "mode": "local"}}),
@@ -208,8 +208,8 @@ fn documents() -> Vec<(String, Document)> {
         (
             "restricted to the paper".into(),
             done(
-                &Setup { options: Options::paper(), ..plain(5, 19) },
-                Start::Empty,
+                &Setup { options: SimOptions::paper(), ..plain(5, 19) },
+                StartState::Empty,
                 &[put("1"), json!({"snapshot": {"server": "S1"}})],
             ),
         ),
@@ -217,7 +217,7 @@ fn documents() -> Vec<(String, Document)> {
             "every rule off".into(),
             done(
                 &Setup { rules_off: Rules::without(Rule::ALL), ..plain(3, 20) },
-                Start::Empty,
+                StartState::Empty,
                 &[put("1"), json!({"crash": {"server": "S1"}})],
             ),
         ),
@@ -240,7 +240,7 @@ fn documents() -> Vec<(String, Document)> {
             "links by name".into(),
             done(
                 &plain(5, 22),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     "halves",
                     "minorityLeader",
@@ -258,7 +258,7 @@ fn documents() -> Vec<(String, Document)> {
             "schedules and a workload".into(),
             done(
                 &setup(5, 23, json!({"noop": true, "sessions": true})),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     json!({"workload": {"clients": 3, "everyUs": 30_000, "readsPpm": 400_000, "incrementsPpm": 200_000, "keys": 3, "hotPpm": 500_000, "mode": "readIndex"}}),
                     json!({"schedule": {"fault": "crash", "everyUs": 100_000, "forUs": 60_000}}),
@@ -279,7 +279,7 @@ fn documents() -> Vec<(String, Document)> {
                     24,
                     json!({"noop": true, "handOverOnRemoval": true, "catchUpRounds": 5, "reads": "follower"}),
                 ),
-                Start::Empty,
+                StartState::Empty,
                 &[
                     put("1"),
                     json!({"submit": {"op": {"get": {"key": "x"}}}}),
@@ -295,7 +295,7 @@ fn documents() -> Vec<(String, Document)> {
             "every rule off that there is by now".into(),
             done(
                 &Setup { rules_off: Rules::without(Rule::ALL), ..plain(5, 25) },
-                Start::Empty,
+                StartState::Empty,
                 &[
                     put("1"),
                     json!({"crash": {"server": "S1"}}),
@@ -314,7 +314,7 @@ fn documents() -> Vec<(String, Document)> {
 }
 
 /// Some of the recordings of broken rules.
-fn broken_rules() -> Vec<(String, Document)> {
+fn broken_rules() -> Vec<(String, RunDocument)> {
     let texts = [
         ("oneVotePerTerm", include_str!("../../../static/broken/oneVotePerTerm.json")),
         ("commitOnlyCurrentTerm", include_str!("../../../static/broken/commitOnlyCurrentTerm.json")),
@@ -331,7 +331,7 @@ fn broken_rules() -> Vec<(String, Document)> {
 }
 
 /// Returns a document with a forked branch.
-fn branch() -> Document {
+fn branch() -> RunDocument {
     let (plan, actions) = chaos::plan(Seed(9), 3, 2_000_000);
     let mut run = Run::new(&plan).expect("a plan makes a run");
     run.run_until(300_000);
@@ -352,7 +352,7 @@ fn branch() -> Document {
         ..with_marks(other.recording(), &[mark(&other)]).branches.remove(0)
     });
     document.current = 1;
-    document.open = Opening { events: Some(fork), playing: true };
+    document.open = InitialPlayback { events: Some(fork), playing: true };
     document
 }
 
@@ -403,11 +403,11 @@ fn what_is_meant_to_be_in_the_list_is_in_it() {
 fn a_golden_link_holds_the_run_that_its_name_says() {
     let opened = |name: &str| {
         let link = links().into_iter().find(|golden| golden.name.starts_with(name)).expect(name).link;
-        Document::from_text(link).expect(name)
+        RunDocument::from_text(link).expect(name)
     };
     let figure_7 = opened("Figure 7");
     assert!(
-        matches!(&figure_7.branches[0].recording.start, Start::State(text) if text.contains("11122233333"))
+        matches!(&figure_7.branches[0].recording.start, StartState::State(text) if text.contains("11122233333"))
     );
     let branch = opened("a branch with captions");
     assert!(branch.open.playing && branch.open.events.is_some_and(|events| events > 0));
@@ -419,7 +419,7 @@ fn a_golden_link_holds_the_run_that_its_name_says() {
     // Every kind of action must occur in some link.
     let mut kinds = BTreeSet::new();
     for golden in links() {
-        for stamped in Document::from_text(golden.link).unwrap().branches.remove(0).recording.actions {
+        for stamped in RunDocument::from_text(golden.link).unwrap().branches.remove(0).recording.actions {
             let value = serde_json::to_value(&stamped.action).unwrap();
             let name = value.as_str().map(String::from).or_else(|| value.as_object()?.keys().next().cloned());
             kinds.insert(name.unwrap());

@@ -3,54 +3,58 @@
 use proptest::prelude::*;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
-use wavetank::check::history::{Answer, Done, History, Operation};
-use wavetank::check::linearizability::{Failure, STEPS, Verdict, check};
-use wavetank::kv::{Op, Output, Store};
+use wavetank::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
+use wavetank::check::linearizability::{LinearizabilityFailure, LinearizabilityVerdict, STEPS, check};
+use wavetank::kv::{KvOutput, KvStore, Op};
 
 // Example histories. An operation is: client, key, command, call time, return time (`-` for none) and result.
 
 /// `1 x put 1 0 5`, `2 x get 1 7 9` (`_`: nothing), `1 x cas 1 2 0 5 no 3` (found 3), `1 x incr 0 5 7`.
-fn history(text: &str) -> History {
-    History(text.split(';').map(str::trim).map(operation).collect())
+fn history(text: &str) -> ClientHistory {
+    ClientHistory(text.split(';').map(str::trim).map(operation).collect())
 }
 
-fn operation(line: &str) -> Operation {
+fn operation(line: &str) -> HistoryOperation {
     let words: Vec<&str> = line.split_whitespace().collect();
     let text = |word: &str| Some(word.to_string()).filter(|word| word != "_");
     let own = |word: &str| word.to_string();
     let [client, key, what, rest @ ..] = &words[..] else { panic!("{line}") };
     let key = own(key);
-    let answer = |output: Output| Answer::Output(output);
+    let answer = |output: KvOutput| OperationResult::Output(output);
     let (op, answer, [call, ret]) = match (*what, rest) {
-        ("put", [v, call, ret]) => (Op::Put { key, value: own(v) }, answer(Output::Done), [call, ret]),
-        ("append", [v, call, ret]) => (Op::Append { key, value: own(v) }, answer(Output::Done), [call, ret]),
-        ("delete", [call, ret]) => (Op::Delete { key }, answer(Output::Done), [call, ret]),
-        ("get", [out, call, ret]) => (Op::Get { key }, answer(Output::Value(text(out))), [call, ret]),
-        ("incr", [call, ret, out]) => (Op::Increment { key }, answer(Output::Value(text(out))), [call, ret]),
+        ("put", [v, call, ret]) => (Op::Put { key, value: own(v) }, answer(KvOutput::Done), [call, ret]),
+        ("append", [v, call, ret]) => {
+            (Op::Append { key, value: own(v) }, answer(KvOutput::Done), [call, ret])
+        }
+        ("delete", [call, ret]) => (Op::Delete { key }, answer(KvOutput::Done), [call, ret]),
+        ("get", [out, call, ret]) => (Op::Get { key }, answer(KvOutput::Value(text(out))), [call, ret]),
+        ("incr", [call, ret, out]) => {
+            (Op::Increment { key }, answer(KvOutput::Value(text(out))), [call, ret])
+        }
         ("cas", [from, to, call, ret, ok, was]) => {
-            let output = Output::Cas { swapped: *ok == "ok", was: text(was) };
+            let output = KvOutput::Cas { swapped: *ok == "ok", was: text(was) };
             (Op::Cas { key, expect: text(from), value: own(to) }, answer(output), [call, ret])
         }
         ("cas", [from, to, call, ret, "no"]) => {
-            (Op::Cas { key, expect: text(from), value: own(to) }, Answer::Mismatch, [call, ret])
+            (Op::Cas { key, expect: text(from), value: own(to) }, OperationResult::Mismatch, [call, ret])
         }
         _ => panic!("{line}"),
     };
-    let done = (*ret != "-").then(|| Done { at_us: ret.parse().expect(line), answer });
-    Operation { client: client.parse().expect(line), op, call_us: call.parse().expect(line), done }
+    let done = (*ret != "-").then(|| OperationReturn { at_us: ret.parse().expect(line), answer });
+    HistoryOperation { client: client.parse().expect(line), op, call_us: call.parse().expect(line), done }
 }
 
 fn is_yes(text: &str) -> bool {
     match check(&history(text), STEPS) {
-        Verdict::Yes => true,
-        Verdict::No(_) => false,
-        Verdict::Undecided => panic!("{text}: undecided"),
+        LinearizabilityVerdict::Yes => true,
+        LinearizabilityVerdict::No(_) => false,
+        LinearizabilityVerdict::Undecided => panic!("{text}: undecided"),
     }
 }
 
-fn failure(text: &str) -> Failure {
+fn failure(text: &str) -> LinearizabilityFailure {
     match check(&history(text), STEPS) {
-        Verdict::No(failure) => failure,
+        LinearizabilityVerdict::No(failure) => failure,
         other => panic!("{text}: {other:?}"),
     }
 }
@@ -149,32 +153,35 @@ fn appends_and_reads(last: &str) -> String {
 #[test]
 fn without_steps_enough_nothing_is_claimed() {
     let right = appends_and_reads("dcabhgef");
-    assert_eq!(check(&history(&right), 5), Verdict::Undecided);
-    assert_eq!(check(&history(&right), STEPS), Verdict::Yes);
+    assert_eq!(check(&history(&right), 5), LinearizabilityVerdict::Undecided);
+    assert_eq!(check(&history(&right), STEPS), LinearizabilityVerdict::Yes);
     let wrong = appends_and_reads("dcabhgfe");
-    assert_eq!(check(&history(&wrong), 5), Verdict::Undecided);
-    assert!(matches!(check(&history(&wrong), STEPS), Verdict::No(_)));
+    assert_eq!(check(&history(&wrong), 5), LinearizabilityVerdict::Undecided);
+    assert!(matches!(check(&history(&wrong), STEPS), LinearizabilityVerdict::No(_)));
     // A violation on one key is found even if another key is slow to check.
     let both = format!("{wrong}; 1 z put 2 0 5; 1 z get _ 6 7");
-    let Verdict::No(failure) = check(&history(&both), 5) else { panic!("it is known of ‘z’") };
+    let LinearizabilityVerdict::No(failure) = check(&history(&both), 5) else {
+        panic!("it is known of ‘z’")
+    };
     assert_eq!(failure.key, "z");
 }
 
 // The brute-force reference.
 
 /// Whether the history is linearizable, found by running every order on the real store.
-fn any_order(history: &History) -> bool {
-    fn precedes(a: &Operation, b: &Operation) -> bool {
-        let returned = |a: &Operation, call_us| a.done.as_ref().is_some_and(|done| done.at_us <= call_us);
+fn any_order(history: &ClientHistory) -> bool {
+    fn precedes(a: &HistoryOperation, b: &HistoryOperation) -> bool {
+        let returned =
+            |a: &HistoryOperation, call_us| a.done.as_ref().is_some_and(|done| done.at_us <= call_us);
         returned(a, b.call_us) && !returned(b, a.call_us)
     }
-    fn fits(answer: &Answer, output: &Output) -> bool {
+    fn fits(answer: &OperationResult, output: &KvOutput) -> bool {
         match answer {
-            Answer::Output(told) => told == output,
-            Answer::Mismatch => matches!(output, Output::Cas { swapped: false, .. }),
+            OperationResult::Output(told) => told == output,
+            OperationResult::Mismatch => matches!(output, KvOutput::Cas { swapped: false, .. }),
         }
     }
-    fn go_on(left: &[&Operation], store: &Store) -> bool {
+    fn go_on(left: &[&HistoryOperation], store: &KvStore) -> bool {
         if left.iter().all(|operation| operation.done.is_none()) {
             return true;
         }
@@ -186,17 +193,17 @@ fn any_order(history: &History) -> bool {
             let mut store = store.clone();
             let output = store.carry_out(&operation.op);
             let right = operation.done.as_ref().is_none_or(|done| fits(&done.answer, &output));
-            let rest: Vec<&Operation> =
+            let rest: Vec<&HistoryOperation> =
                 left.iter().enumerate().filter(|(at, _)| *at != next).map(|(_, o)| *o).collect();
             right && go_on(&rest, &store)
         })
     }
-    go_on(&history.0.iter().collect::<Vec<_>>(), &Store::default())
+    go_on(&history.0.iter().collect::<Vec<_>>(), &KvStore::default())
 }
 
-struct Dice(Xoshiro256PlusPlus);
+struct HistoryRng(Xoshiro256PlusPlus);
 
-impl Dice {
+impl HistoryRng {
     fn below(&mut self, n: u64) -> u64 {
         self.0.next_u64() % n
     }
@@ -216,10 +223,10 @@ impl Dice {
 
     /// Generates a linearizable history: runs operations in sequence on a store, puts calls and returns
     /// around each, and drops some returns.
-    fn of_a_witness(&mut self, operations: u64, keys: u64, clients: u64) -> History {
-        let mut store = Store::default();
+    fn of_a_witness(&mut self, operations: u64, keys: u64, clients: u64) -> ClientHistory {
+        let mut store = KvStore::default();
         let mut free_us = vec![0; clients as usize];
-        let mut history = History::default();
+        let mut history = ClientHistory::default();
         for moment_us in (1..=operations).map(|n| 10 * n) {
             let client = self.below(clients) as usize;
             let op = self.op(keys);
@@ -232,29 +239,31 @@ impl Dice {
                 if self.below(2) == 0 {
                     store.carry_out(&op);
                 }
-                history.0.push(Operation { client: client as u32 + 1, op, call_us, done: None });
+                history.0.push(HistoryOperation { client: client as u32 + 1, op, call_us, done: None });
                 // The client has given it up by the time of its next operation.
                 free_us[client] = call_us + 1;
                 continue;
             }
-            let mut answer = Answer::Output(store.carry_out(&op));
-            if matches!(answer, Answer::Output(Output::Cas { swapped: false, .. })) && self.below(2) == 0 {
-                answer = Answer::Mismatch;
+            let mut answer = OperationResult::Output(store.carry_out(&op));
+            if matches!(answer, OperationResult::Output(KvOutput::Cas { swapped: false, .. }))
+                && self.below(2) == 0
+            {
+                answer = OperationResult::Mismatch;
             }
             let at_us = moment_us + self.below(40);
             free_us[client] = at_us + 1;
-            history.0.push(Operation {
+            history.0.push(HistoryOperation {
                 client: client as u32 + 1,
                 op,
                 call_us,
-                done: Some(Done { at_us, answer }),
+                done: Some(OperationReturn { at_us, answer }),
             });
         }
         history
     }
 
     /// Corrupts a history by changing an answer or a time, or by swapping two answers.
-    fn spoil(&mut self, history: &mut History) {
+    fn spoil(&mut self, history: &mut ClientHistory) {
         let operations = &mut history.0;
         if operations.is_empty() {
             return;
@@ -262,15 +271,15 @@ impl Dice {
         let which = self.below(operations.len() as u64) as usize;
         let value = (self.below(3) > 0).then(|| self.below(4).to_string());
         match (self.below(3), &mut operations[which]) {
-            (0, Operation { call_us, done, .. }) => {
+            (0, HistoryOperation { call_us, done, .. }) => {
                 let moved = call_us.saturating_sub(self.below(60));
                 let length = done.as_ref().map_or(0, |done| done.at_us - *call_us);
                 *call_us = moved;
                 done.iter_mut().for_each(|done| done.at_us = moved + length);
             }
-            (_, Operation { done: Some(done), .. }) => match &mut done.answer {
-                Answer::Output(Output::Value(was)) => *was = value,
-                Answer::Output(Output::Cas { swapped, was }) => {
+            (_, HistoryOperation { done: Some(done), .. }) => match &mut done.answer {
+                OperationResult::Output(KvOutput::Value(was)) => *was = value,
+                OperationResult::Output(KvOutput::Cas { swapped, was }) => {
                     *swapped = self.below(2) == 0;
                     *was = value;
                 }
@@ -278,7 +287,7 @@ impl Dice {
             },
             _ => {}
         }
-        for Operation { call_us, done, .. } in operations {
+        for HistoryOperation { call_us, done, .. } in operations {
             done.iter_mut().for_each(|done| done.at_us = done.at_us.max(*call_us));
         }
     }
@@ -288,15 +297,20 @@ impl Dice {
 fn verdicts_are_those_of_trying_every_order() {
     let (mut good, mut bad) = (0, 0);
     for seed in 0..4000 {
-        let mut dice = Dice(Xoshiro256PlusPlus::seed_from_u64(seed));
+        let mut dice = HistoryRng(Xoshiro256PlusPlus::seed_from_u64(seed));
         let mut history = dice.of_a_witness(7, 2, 4);
         for _ in 0..dice.below(4) {
             dice.spoil(&mut history);
         }
         let expected = any_order(&history);
         let verdict = check(&history, STEPS);
-        assert_eq!(verdict == Verdict::Yes, expected, "seed {seed}: {verdict:?}\n{}", history.to_json());
-        assert_ne!(verdict, Verdict::Undecided, "seed {seed}");
+        assert_eq!(
+            verdict == LinearizabilityVerdict::Yes,
+            expected,
+            "seed {seed}: {verdict:?}\n{}",
+            history.to_json()
+        );
+        assert_ne!(verdict, LinearizabilityVerdict::Undecided, "seed {seed}");
         *if expected { &mut good } else { &mut bad } += 1;
     }
     println!("{good} can be ordered, {bad} can't");
@@ -307,10 +321,10 @@ fn verdicts_are_those_of_trying_every_order() {
 fn what_took_effect_one_after_the_other_is_always_accepted() {
     let mut operations = 0;
     for seed in 0..300 {
-        let mut dice = Dice(Xoshiro256PlusPlus::seed_from_u64(seed));
+        let mut dice = HistoryRng(Xoshiro256PlusPlus::seed_from_u64(seed));
         let history = dice.of_a_witness(150, 3, 5);
         operations += history.0.len();
-        assert_eq!(check(&history, STEPS), Verdict::Yes, "seed {seed}\n{}", history.to_json());
+        assert_eq!(check(&history, STEPS), LinearizabilityVerdict::Yes, "seed {seed}\n{}", history.to_json());
     }
     assert!(operations > 20_000, "{operations} operations");
 }
@@ -320,8 +334,8 @@ fn what_took_effect_one_after_the_other_is_always_accepted() {
 #[test]
 fn a_history_survives_its_json() {
     for seed in 0..200 {
-        let history = Dice(Xoshiro256PlusPlus::seed_from_u64(seed)).of_a_witness(20, 3, 3);
-        assert_eq!(History::parse(&history.to_json()), Ok(history));
+        let history = HistoryRng(Xoshiro256PlusPlus::seed_from_u64(seed)).of_a_witness(20, 3, 3);
+        assert_eq!(ClientHistory::parse(&history.to_json()), Ok(history));
     }
     let all = "1 x put 1 0 5; 1 x get _ 6 7; 1 x cas 1 2 8 9 ok 1; 0 x append a 10 -; 2 x incr 11 12 1; 2 x delete 13 14";
     let lines = [
@@ -334,8 +348,8 @@ fn a_history_survives_its_json() {
     ];
     let written = lines.join("\n ") + "\n";
     assert_eq!(history(all).to_json(), written);
-    assert_eq!(History::parse(&written), Ok(history(all)));
-    assert_eq!(History::parse(" [ ] "), Ok(History::default()));
+    assert_eq!(ClientHistory::parse(&written), Ok(history(all)));
+    assert_eq!(ClientHistory::parse(" [ ] "), Ok(ClientHistory::default()));
 }
 
 #[test]
@@ -344,12 +358,15 @@ fn a_compare_and_set_may_be_without_what_it_found() {
         format!(r#"[{{"client":1,"key":"x","op":"cas","value":"2","expect":"1",{rest},"call":8,"ret":9}}]"#)
     };
     let failed = written(r#""ok":false"#);
-    assert_eq!(History::parse(&failed), Ok(history("1 x cas 1 2 8 9 no")));
+    assert_eq!(ClientHistory::parse(&failed), Ok(history("1 x cas 1 2 8 9 no")));
     assert_eq!(history("1 x cas 1 2 8 9 no").to_json(), failed + "\n");
     // A successful compare-and-set implies that it found the expected value.
-    assert_eq!(History::parse(&written(r#""ok":true"#)), Ok(history("1 x cas 1 2 8 9 ok 1")));
+    assert_eq!(ClientHistory::parse(&written(r#""ok":true"#)), Ok(history("1 x cas 1 2 8 9 ok 1")));
     // A null output means that the key was absent.
-    assert_eq!(History::parse(&written(r#""out":null,"ok":false"#)), Ok(history("1 x cas 1 2 8 9 no _")));
+    assert_eq!(
+        ClientHistory::parse(&written(r#""out":null,"ok":false"#)),
+        Ok(history("1 x cas 1 2 8 9 no _"))
+    );
 }
 
 #[test]
@@ -378,7 +395,7 @@ fn a_client_does_one_thing_at_a_time() {
         ("in no time at all", "1 x put 1 5 5; 1 x get 1 5 5; 1 x get 1 5 9", None),
     ];
     for (name, text, expected) in table {
-        let read = History::parse(&history(text).to_json());
+        let read = ClientHistory::parse(&history(text).to_json());
         let Some((one, other)) = expected else {
             assert_eq!(read, Ok(history(text)), "{name}");
             continue;
@@ -461,7 +478,7 @@ fn what_is_no_history_is_refused_with_the_place() {
         ),
     ];
     for (text, expected) in table {
-        let error = History::parse(text).unwrap_err();
+        let error = ClientHistory::parse(text).unwrap_err();
         assert!(error.contains(expected) && error.contains(" column "), "{text}\n{error}");
     }
 }
@@ -469,6 +486,6 @@ fn what_is_no_history_is_refused_with_the_place() {
 proptest! {
     #[test]
     fn no_text_makes_the_reader_panic(text in "[\\[\\]{}\":,0-9a-z ]{0,80}") {
-        let _ = History::parse(&text);
+        let _ = ClientHistory::parse(&text);
     }
 }

@@ -5,57 +5,60 @@ use crate::common::seeds;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::collections::{BTreeMap, HashSet};
-use wavetank::check::history::{Answer, Done, History, Operation};
-use wavetank::check::linearizability::{Bounds, Judgement, Verdict, judge};
-use wavetank::kv::{Op, Output};
+use wavetank::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
+use wavetank::check::linearizability::{
+    LinearizabilityLimits, LinearizabilityReport, LinearizabilityVerdict, judge,
+};
+use wavetank::kv::{KvOutput, Op};
 
 // An independent model of one key.
 
-type Value = Option<String>;
+type StoredValue = Option<String>;
 
 /// Returns the key's value after an operation, or `None` if the recorded answer is impossible.
-fn carried_out(operation: &Operation, value: &Value) -> Option<Value> {
+fn carried_out(operation: &HistoryOperation, value: &StoredValue) -> Option<StoredValue> {
     let counted = || {
         let number = value.as_ref().and_then(|text| text.parse::<i64>().ok()).unwrap_or(0);
         Some((number + 1).to_string())
     };
     let (after, output) = match &operation.op {
-        Op::Get { .. } => (value.clone(), Output::Value(value.clone())),
-        Op::Put { value, .. } => (Some(value.clone()), Output::Done),
-        Op::Delete { .. } => (None, Output::Done),
+        Op::Get { .. } => (value.clone(), KvOutput::Value(value.clone())),
+        Op::Put { value, .. } => (Some(value.clone()), KvOutput::Done),
+        Op::Delete { .. } => (None, KvOutput::Done),
         Op::Append { value: word, .. } => {
-            (Some(value.clone().unwrap_or_default() + word.as_str()), Output::Done)
+            (Some(value.clone().unwrap_or_default() + word.as_str()), KvOutput::Done)
         }
-        Op::Increment { .. } => (counted(), Output::Value(counted())),
+        Op::Increment { .. } => (counted(), KvOutput::Value(counted())),
         Op::Cas { expect, value: next, .. } => {
             let swapped = expect == value;
             let after = if swapped { Some(next.clone()) } else { value.clone() };
-            (after, Output::Cas { swapped, was: value.clone() })
+            (after, KvOutput::Cas { swapped, was: value.clone() })
         }
         Op::Set { .. } | Op::Submit { .. } | Op::Register { .. } => unreachable!("no key has such a name"),
     };
     let right = match operation.done.as_ref().map(|done| &done.answer) {
         None => true,
-        Some(Answer::Output(told)) => *told == output,
-        Some(Answer::Mismatch) => matches!(output, Output::Cas { swapped: false, .. }),
+        Some(OperationResult::Output(told)) => *told == output,
+        Some(OperationResult::Mismatch) => matches!(output, KvOutput::Cas { swapped: false, .. }),
     };
     right.then_some(after)
 }
 
 /// Whether `one` returned before `other` was called. At equal times returns come first, but instantaneous
 /// operations are concurrent.
-fn precedes(one: &Operation, other: &Operation) -> bool {
-    let Some(Done { at_us, .. }) = one.done else { return false };
-    let at_once =
-        |operation: &Operation| operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us);
+fn precedes(one: &HistoryOperation, other: &HistoryOperation) -> bool {
+    let Some(OperationReturn { at_us, .. }) = one.done else { return false };
+    let at_once = |operation: &HistoryOperation| {
+        operation.done.as_ref().is_some_and(|done| done.at_us == operation.call_us)
+    };
     at_us < other.call_us || at_us == other.call_us && !(at_once(one) && at_once(other))
 }
 
 /// Whether one key's operations are linearizable, by exhaustive search.
-fn can_have_happened(operations: &[&Operation]) -> bool {
+fn can_have_happened(operations: &[&HistoryOperation]) -> bool {
     let answered = (0..operations.len()).filter(|at| operations[*at].done.is_some());
     let all = answered.fold(0_u32, |all, at| all | 1 << at);
-    let mut seen: HashSet<(u32, Value)> = HashSet::from([(0, None)]);
+    let mut seen: HashSet<(u32, StoredValue)> = HashSet::from([(0, None)]);
     let mut to_do = vec![(0_u32, None)];
     while let Some((done, value)) = to_do.pop() {
         if done & all == all {
@@ -77,8 +80,8 @@ fn can_have_happened(operations: &[&Operation]) -> bool {
     false
 }
 
-fn by_key(history: &History) -> BTreeMap<&str, Vec<&Operation>> {
-    let mut keys: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
+fn by_key(history: &ClientHistory) -> BTreeMap<&str, Vec<&HistoryOperation>> {
+    let mut keys: BTreeMap<&str, Vec<&HistoryOperation>> = BTreeMap::new();
     for operation in &history.0 {
         keys.entry(operation.op.key().expect("it is about a key")).or_default().push(operation);
     }
@@ -87,10 +90,10 @@ fn by_key(history: &History) -> BTreeMap<&str, Vec<&Operation>> {
 
 // Random histories.
 
-struct Dice(Xoshiro256PlusPlus);
+struct HistoryGenerator(Xoshiro256PlusPlus);
 
 /// The parameters of a random history.
-struct Kind {
+struct HistoryParameters {
     operations: u64,
     keys: u64,
     values: &'static [&'static str],
@@ -104,9 +107,9 @@ struct Kind {
     ops: &'static str,
 }
 
-impl Dice {
-    fn new(seed: u64) -> Dice {
-        Dice(Xoshiro256PlusPlus::seed_from_u64(seed))
+impl HistoryGenerator {
+    fn new(seed: u64) -> HistoryGenerator {
+        HistoryGenerator(Xoshiro256PlusPlus::seed_from_u64(seed))
     }
 
     fn below(&mut self, n: u64) -> u64 {
@@ -117,7 +120,7 @@ impl Dice {
         of[self.below(of.len() as u64) as usize]
     }
 
-    fn op(&mut self, kind: &Kind) -> Op {
+    fn op(&mut self, kind: &HistoryParameters) -> Op {
         let key = format!("k{}", self.below(kind.keys));
         let value = self.one_of(kind.values).to_string();
         let expect = (self.below(4) > 0).then(|| self.one_of(kind.values).to_string());
@@ -132,25 +135,25 @@ impl Dice {
     }
 
     /// Replaces an answer with a random one, which may be right by chance.
-    fn lie(&mut self, output: &mut Output, kind: &Kind) {
+    fn lie(&mut self, output: &mut KvOutput, kind: &HistoryParameters) {
         let value = (self.below(4) > 0).then(|| self.one_of(kind.values).to_string());
         match output {
-            Output::Value(was) => *was = value,
-            Output::Cas { swapped, was } => (*swapped, *was) = (self.below(2) == 0, value),
+            KvOutput::Value(was) => *was = value,
+            KvOutput::Cas { swapped, was } => (*swapped, *was) = (self.below(2) == 0, value),
             _ => {}
         }
     }
 
     /// Generates a history from sequential operations, with calls and returns around each, and some wrong or
     /// missing answers.
-    fn history(&mut self, kind: &Kind) -> History {
-        let mut values: BTreeMap<String, Value> = BTreeMap::new();
-        let mut history = History::default();
+    fn history(&mut self, kind: &HistoryParameters) -> ClientHistory {
+        let mut values: BTreeMap<String, StoredValue> = BTreeMap::new();
+        let mut history = ClientHistory::default();
         for moment in (1..=kind.operations).map(|n| 10 * n) {
             let op = self.op(kind);
             let call_us = moment - self.below(kind.takes).min(moment);
             let key = op.key().expect("it is about a key").to_string();
-            let mut operation = Operation { client: 0, op, call_us, done: None };
+            let mut operation = HistoryOperation { client: 0, op, call_us, done: None };
             let value = values.entry(key).or_default();
             let unanswered = self.below(100) < kind.unanswered;
             if !unanswered || self.below(2) == 0 {
@@ -161,10 +164,10 @@ impl Dice {
                     if self.below(100) < kind.wrong {
                         self.lie(&mut output, kind);
                     }
-                    let hides = matches!(output, Output::Cas { swapped: false, .. }) && self.below(2) == 0;
-                    let answer = if hides { Answer::Mismatch } else { output.into() };
+                    let hides = matches!(output, KvOutput::Cas { swapped: false, .. }) && self.below(2) == 0;
+                    let answer = if hides { OperationResult::Mismatch } else { output.into() };
                     let at_us = (moment + self.below(kind.takes)).max(call_us);
-                    operation.done = Some(Done { at_us, answer });
+                    operation.done = Some(OperationReturn { at_us, answer });
                 }
             }
             history.0.push(operation);
@@ -173,19 +176,19 @@ impl Dice {
     }
 }
 
-fn output_of(op: &Op, before: &Value, after: &Value) -> Output {
+fn output_of(op: &Op, before: &StoredValue, after: &StoredValue) -> KvOutput {
     match op {
-        Op::Get { .. } => Output::Value(before.clone()),
-        Op::Increment { .. } => Output::Value(after.clone()),
-        Op::Cas { expect, .. } => Output::Cas { swapped: expect == before, was: before.clone() },
-        _ => Output::Done,
+        Op::Get { .. } => KvOutput::Value(before.clone()),
+        Op::Increment { .. } => KvOutput::Value(after.clone()),
+        Op::Cas { expect, .. } => KvOutput::Cas { swapped: expect == before, was: before.clone() },
+        _ => KvOutput::Done,
     }
 }
 
-const KINDS: &[(&str, Kind)] = &[
+const KINDS: &[(&str, HistoryParameters)] = &[
     (
         "a register",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "3"],
@@ -197,7 +200,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "compare-and-sets, most of them without an answer",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "3"],
@@ -209,7 +212,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "a list",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["a", "b", "ab", "ba"],
@@ -221,7 +224,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "words that are alike",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["", "x", "xx", "xxx"],
@@ -233,7 +236,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "a counter",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "x"],
@@ -245,7 +248,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "everything",
-        Kind {
+        HistoryParameters {
             operations: 9,
             keys: 1,
             values: &["1", "2", "12", "", "+", "01"],
@@ -257,7 +260,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "everything at the same moments",
-        Kind {
+        HistoryParameters {
             operations: 8,
             keys: 2,
             values: &["1", "2"],
@@ -269,7 +272,7 @@ const KINDS: &[(&str, Kind)] = &[
     ),
     (
         "nearly nothing answered",
-        Kind {
+        HistoryParameters {
             operations: 12,
             keys: 1,
             values: &["1", "2", "11"],
@@ -287,15 +290,15 @@ fn verdicts_are_those_of_going_through_everything_and_the_orders_prove_them() {
     for (name, kind) in KINDS {
         let (mut good, mut bad) = (0, 0);
         for seed in 0..many {
-            let history = Dice::new(seed).history(kind);
+            let history = HistoryGenerator::new(seed).history(kind);
             let keys = by_key(&history);
             let expected = keys.values().all(|operations| can_have_happened(operations));
-            let judgement = judge(&history, Bounds::default(), |_| true);
+            let judgement = judge(&history, LinearizabilityLimits::default(), |_| true);
             let text = || format!("{name}, seed {seed}: {judgement:?}\n{}", history.to_json());
             match &judgement.verdict {
-                Verdict::Yes => assert!(expected, "{}", text()),
-                Verdict::No(_) => assert!(!expected, "{}", text()),
-                Verdict::Undecided => panic!("{}", text()),
+                LinearizabilityVerdict::Yes => assert!(expected, "{}", text()),
+                LinearizabilityVerdict::No(_) => assert!(!expected, "{}", text()),
+                LinearizabilityVerdict::Undecided => panic!("{}", text()),
             }
             prove(&history, &judgement).unwrap_or_else(|why| panic!("{why}\n{}", text()));
             *if expected { &mut good } else { &mut bad } += 1;
@@ -306,9 +309,9 @@ fn verdicts_are_those_of_going_through_everything_and_the_orders_prove_them() {
 }
 
 /// Verifies the orders that the checker reported.
-fn prove(history: &History, judgement: &Judgement) -> Result<(), String> {
+fn prove(history: &ClientHistory, judgement: &LinearizabilityReport) -> Result<(), String> {
     match &judgement.verdict {
-        Verdict::Yes => {
+        LinearizabilityVerdict::Yes => {
             let mut ordered = 0;
             for key in &judgement.keys {
                 let (_, left) = follow(history, &key.key, &key.order)?;
@@ -320,7 +323,7 @@ fn prove(history: &History, judgement: &Judgement) -> Result<(), String> {
             let answered = history.0.iter().filter(|operation| operation.done.is_some()).count();
             (ordered >= answered).then_some(()).ok_or_else(|| "a key is missing".into())
         }
-        Verdict::No(failure) => {
+        LinearizabilityVerdict::No(failure) => {
             let (value, left) = follow(history, &failure.key, &failure.order)?;
             let nowhere = &failure.nowhere;
             let may_come =
@@ -332,13 +335,13 @@ fn prove(history: &History, judgement: &Judgement) -> Result<(), String> {
             }
             (!nowhere.is_empty()).then_some(()).ok_or_else(|| "nothing is said to fit nowhere".into())
         }
-        Verdict::Undecided => Ok(()),
+        LinearizabilityVerdict::Undecided => Ok(()),
     }
 }
 
 /// Runs a key's operations in `order`. Returns the final value, and the answered operations that the order
 /// omits.
-fn follow(history: &History, key: &str, order: &[usize]) -> Result<(Value, Vec<usize>), String> {
+fn follow(history: &ClientHistory, key: &str, order: &[usize]) -> Result<(StoredValue, Vec<usize>), String> {
     let of_key = |at: &usize| history.0[*at].op.key() == Some(key);
     let mut left: Vec<usize> = (0..history.0.len()).filter(of_key).collect();
     let mut value = None;

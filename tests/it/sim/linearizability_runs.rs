@@ -5,12 +5,12 @@ use crate::common;
 
 use common::*;
 use wavetank::check::Property;
-use wavetank::check::history::History;
-use wavetank::check::linearizability::{STEPS, Verdict, check};
-use wavetank::export::{history, tell};
-use wavetank::kv::{Op, Output};
+use wavetank::check::history::ClientHistory;
+use wavetank::check::linearizability::{LinearizabilityVerdict, STEPS, check};
+use wavetank::export::{history, replay_into};
+use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{ReadMode, Rule};
-use wavetank::sim::{Action, Endpoint, Outcome, Setup};
+use wavetank::sim::{Action, Endpoint, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
@@ -23,20 +23,20 @@ fn get() -> Op {
     Op::Get { key: "x".into() }
 }
 
-fn value(text: &str) -> Outcome {
-    Outcome::Done(Output::Value(Some(text.into())))
+fn value(text: &str) -> RequestOutcome {
+    RequestOutcome::Done(KvOutput::Value(Some(text.into())))
 }
 
 /// Returns the run's verdict, and asserts that checking its exported history agrees.
 #[track_caller]
 fn broken(run: &Run) -> Vec<Property> {
     let mut text = Vec::new();
-    tell(&run.recording(), &mut history::History::new(&mut text)).unwrap();
-    let history = History::parse(&String::from_utf8(text).unwrap()).unwrap();
+    replay_into(&run.recording(), &mut history::HistoryExporter::new(&mut text)).unwrap();
+    let history = ClientHistory::parse(&String::from_utf8(text).unwrap()).unwrap();
     let found = common::broken(run);
     let well = !found.contains(&Property::Linearizability);
     let verdict = check(&history, STEPS);
-    assert_eq!(verdict == Verdict::Yes, well, "{verdict:?}\n{}", history.to_json());
+    assert_eq!(verdict == LinearizabilityVerdict::Yes, well, "{verdict:?}\n{}", history.to_json());
     found
 }
 
@@ -71,7 +71,7 @@ fn with_a_session_it_takes_effect_once_or_the_promise_falls() {
         setup.options.sessions = true;
         let setup = if rule_is_on { setup } else { without(&setup, &[Rule::Sessions]) };
         let mut run = state_with(&setup, LED);
-        assert_eq!(ask(&mut run, put("y", "1")), Outcome::Done(Output::Done));
+        assert_eq!(ask(&mut run, put("y", "1")), RequestOutcome::Done(KvOutput::Done));
         ask_and_lose_the_answer(&mut run, increment());
         assert_eq!(outcome(&run), Some(value(told)));
         assert_eq!(broken(&run).contains(&Property::Linearizability), !rule_is_on, "{:?}", run.violations());
@@ -81,7 +81,7 @@ fn with_a_session_it_takes_effect_once_or_the_promise_falls() {
 #[test]
 fn a_proposal_by_hand_may_take_effect_at_any_time_after_it_or_never() {
     let mut run = state_with(&Setup::new(3, 1), LED);
-    assert_eq!(ask(&mut run, put("x", "1")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("x", "1")), RequestOutcome::Done(KvOutput::Done));
     act(&mut run, Action::Propose { server: s(1), op: put("x", "7") });
     assert_eq!(ask(&mut run, get()), value("7"));
     assert_eq!(broken(&run), []);
@@ -92,14 +92,14 @@ fn stale_read(mode: ReadMode) -> Run {
     let setup = without(&Setup::new(3, 1), &[Rule::ReadConfirmed]);
     let mut run = state_with(&setup, LED);
     // S1 has committed an entry of its own term, so it may serve reads.
-    assert_eq!(ask(&mut run, put("y", "1")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("y", "1")), RequestOutcome::Done(KvOutput::Done));
     act(&mut run, groups("1 23"));
     elect(&mut run, 3);
     act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     until(&mut run, 1000, "it is written", |run| run.world().clients()[0].call.is_none());
     act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(mode), client: None });
     until(&mut run, 1000, "it is read", |run| run.world().clients()[0].call.is_none());
-    assert_eq!(outcome(&run), Some(Outcome::Done(Output::Value(None))));
+    assert_eq!(outcome(&run), Some(RequestOutcome::Done(KvOutput::Value(None))));
     run
 }
 
@@ -142,25 +142,25 @@ fn client_by_hand(run: &mut Run) {
 #[test]
 fn a_stale_read_is_one_where_time_stands_still() {
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit];
-    let mut run = still(&without(&Setup::new(3, 1), &off), LED);
+    let mut run = manual_state(&without(&Setup::new(3, 1), &off), LED);
     elect_by(&mut run, 3, &[2]);
     act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
     client_by_hand(&mut run);
     replicate(&mut run, 3, 2);
     client_by_hand(&mut run);
-    assert_eq!(outcome(&run), Some(Outcome::Done(Output::Done)));
+    assert_eq!(outcome(&run), Some(RequestOutcome::Done(KvOutput::Done)));
     act(
         &mut run,
         Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::ReadIndex), client: None },
     );
     client_by_hand(&mut run);
-    assert_eq!(outcome(&run), Some(Outcome::Done(Output::Value(None))));
+    assert_eq!(outcome(&run), Some(RequestOutcome::Done(KvOutput::Value(None))));
     assert_eq!(broken(&run), [Property::Linearizability]);
 }
 
 #[test]
 fn what_is_proposed_while_somebody_reads_may_be_read_where_time_stands_still() {
-    let mut run = still(&Setup::new(3, 1), LED);
+    let mut run = manual_state(&Setup::new(3, 1), LED);
     act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::Log), client: None });
     act(&mut run, Action::Propose { server: s(1), op: put("x", "7") });
     settle(&mut run);

@@ -1,29 +1,31 @@
 //! Tests links to runs: round trips, length limits, and the errors for damaged links.
 
-use crate::common::sessions;
+use crate::common::sample_documents;
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use proptest::prelude::*;
-use sessions::session;
+use sample_documents::session;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Seed, Setup, chaos};
-use wavetank::timeline::link::{LINK_JSON_MAX, LINK_MAX, TooLong, is_link, link_of};
-use wavetank::timeline::{BranchData, Document, Opening, Recording, Run, Stamp, Stamped, Start};
+use wavetank::timeline::link::{LINK_JSON_MAX, LINK_MAX, LinkTooLong, is_link, link_of};
+use wavetank::timeline::{
+    BranchData, InitialPlayback, Recording, Run, RunDocument, RunTimestamp, StartState, TimedAction,
+};
 
 /// A small document.
-fn small() -> Document {
+fn small() -> RunDocument {
     let mut recording =
-        Recording::new(Setup::new(3, 7), Start::State("S1:L2 12 c1 / S2:F1 1 / S3:x1".into()));
+        Recording::new(Setup::new(3, 7), StartState::State("S1:L2 12 c1 / S2:F1 1 / S3:x1".into()));
     recording.end.at_us = 250_000;
-    let mut document = Document::of(recording);
+    let mut document = RunDocument::of(recording);
     document.name = "Zwei Führer “<b>” 🦀".into();
-    document.open = Opening { events: Some(12), playing: true };
+    document.open = InitialPlayback { events: Some(12), playing: true };
     document
 }
 
 /// Why a text can't be opened.
 fn trouble(text: &str) -> String {
-    let why = Document::from_text(text).expect_err(text).to_string();
+    let why = RunDocument::from_text(text).expect_err(text).to_string();
     assert!(why.ends_with(['.', '?']) && why.len() < 600, "{why}");
     why
 }
@@ -34,7 +36,7 @@ fn a_link_reads_back_to_the_document_it_was_made_of() {
         let link = document.to_link().unwrap();
         assert!(link.starts_with("w1."));
         assert!(link[3..].bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_'), "{link}");
-        assert_eq!(Document::from_text(&link), Ok(document.clone()));
+        assert_eq!(RunDocument::from_text(&link), Ok(document.clone()));
     }
 }
 
@@ -50,7 +52,7 @@ fn a_link_is_found_in_an_address_and_without_what_the_text_around_it_left_on_it(
         format!("{link}#{link}"),
     ] {
         assert!(is_link(&text), "{text}");
-        assert_eq!(Document::from_text(&text), Ok(small()), "{text}");
+        assert_eq!(RunDocument::from_text(&text), Ok(small()), "{text}");
     }
     for text in ["", "#", "#main", "#w", "w", "wavetank", "https://wavetank.example/#feed", "{\"w\":1}"] {
         assert!(!is_link(text), "{text}");
@@ -68,7 +70,7 @@ fn a_link_carries_the_branch_that_is_shown_and_no_other() {
     };
     document.branches.push(shown.clone());
     document.current = 1;
-    let opened = Document::from_text(&document.to_link().unwrap()).unwrap();
+    let opened = RunDocument::from_text(&document.to_link().unwrap()).unwrap();
     assert_eq!(opened.branches.len(), 1);
     let branch = opened.branch().unwrap();
     assert_eq!((&branch.name, branch.parent, branch.fork), (&"Repaired".to_string(), None, 0));
@@ -80,7 +82,7 @@ fn a_link_carries_the_branch_that_is_shown_and_no_other() {
 
 #[test]
 fn a_run_that_was_opened_from_a_link_comes_to_the_digests_that_it_has_with_it() {
-    let document = Document::from_text(&session(5, 100, true).to_link().unwrap()).unwrap();
+    let document = RunDocument::from_text(&session(5, 100, true).to_link().unwrap()).unwrap();
     let branch = document.branch().unwrap();
     let run = Run::replay(&branch.recording).unwrap();
     let last = branch.marks.last().unwrap();
@@ -108,18 +110,18 @@ fn a_session_of_five_hundred_actions_fits_into_a_link() {
 fn what_is_too_long_says_so_and_offers_a_file() {
     let long = session(1, 4000, true);
     let why = long.to_link().unwrap_err();
-    assert!(matches!(why, TooLong::Characters(count) if count > LINK_MAX), "{why}");
+    assert!(matches!(why, LinkTooLong::Characters(count) if count > LINK_MAX), "{why}");
     assert!(why.to_string().contains("Save the run as a file instead"), "{why}");
     // Try the longest compressed data that fits, and one byte more.
     let fits = vec![7; (LINK_MAX - 3) / 4 * 3];
     assert!(link_of(&fits).unwrap().len() > LINK_MAX - 4);
-    assert!(matches!(link_of(&[&fits[..], &[7, 7, 7]].concat()), Err(TooLong::Characters(_))));
+    assert!(matches!(link_of(&[&fits[..], &[7, 7, 7]].concat()), Err(LinkTooLong::Characters(_))));
     // A run can also be too large although it would compress well.
     let mut alike = small();
     let stamped = session(1, 1, false).branches[0].recording.actions[0].clone();
     alike.branches[0].recording.actions = vec![stamped; 90_000];
     let why = alike.to_link().unwrap_err();
-    assert!(matches!(why, TooLong::Bytes(bytes) if bytes > LINK_JSON_MAX), "{why}");
+    assert!(matches!(why, LinkTooLong::Bytes(bytes) if bytes > LINK_JSON_MAX), "{why}");
     assert!(why.to_string().contains("Save the run as a file instead"), "{why}");
 }
 
@@ -139,7 +141,7 @@ fn a_link_with_another_letter_anywhere_is_not_opened() {
         let other = if &link[place..=place] == "A" { "B" } else { "A" };
         let text = format!("{}{other}{}", &link[..place], &link[place + 1..]);
         // A change at the very end may decode to the same data, and so to the same run.
-        match Document::from_text(&text) {
+        match RunDocument::from_text(&text) {
             Ok(document) => assert_eq!(document, small(), "{place}"),
             Err(why) => assert!(!why.to_string().is_empty()),
         }
@@ -186,18 +188,18 @@ fn any_setup_survives_the_way_through_a_link() {
     proptest!(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(64) }, |(
         seed: u64, off in proptest::collection::vec(any::<bool>(), 64), name in "\\PC{0,40}", playing: bool,
     )| {
-        let (mut setup, actions) = chaos::plan_of_all(Seed(seed), 0, 2_000_000);
+        let (mut setup, actions) = chaos::plan_with_extensions(Seed(seed), 0, 2_000_000);
         let off: Vec<Rule> = Rule::ALL.iter().zip(&off).filter(|(_, off)| **off).map(|(rule, _)| *rule).collect();
         setup.rules_off = Rules::without(&off);
-        let stamp = |at_us| Stamp { at_us, k: 0 };
-        let mut recording = Recording::new(setup, Start::Empty);
+        let stamp = |at_us| RunTimestamp { at_us, k: 0 };
+        let mut recording = Recording::new(setup, StartState::Empty);
         recording.actions =
-            actions.into_iter().map(|(at_us, action)| Stamped { when: stamp(at_us), action }).collect();
+            actions.into_iter().map(|(at_us, action)| TimedAction { when: stamp(at_us), action }).collect();
         recording.end = stamp(3_000_000);
-        let mut document = Document::of(recording);
+        let mut document = RunDocument::of(recording);
         document.name = name;
         document.open.playing = playing;
         let link = document.to_link().unwrap();
-        prop_assert_eq!(Document::from_text(&link).unwrap(), document);
+        prop_assert_eq!(RunDocument::from_text(&link).unwrap(), document);
     });
 }

@@ -6,9 +6,9 @@ use crate::common;
 use common::*;
 use wavetank::check::{Property, Violation};
 use wavetank::kv::Op;
-use wavetank::raft::{Change, ReadMode, Rule, Rules, ServerSet, Timer, TimerRange};
-use wavetank::sim::{Action, Link, Options, Setup};
-use wavetank::timeline::{Recording, Run, Start};
+use wavetank::raft::{ConfigChange, ReadMode, Rule, Rules, ServerSet, Timer, TimerRange};
+use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
+use wavetank::timeline::{Recording, Run, StartState};
 
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
 
@@ -36,7 +36,7 @@ fn falls(rule: Rule) -> String {
 }
 
 /// The same recording with other options from the start, and every rule on.
-fn with_options(rule: Rule, change: impl Fn(&mut Options)) -> Run {
+fn with_options(rule: Rule, change: impl Fn(&mut SimOptions)) -> Run {
     let mut recording = shipped(rule);
     recording.setup.rules_off = Rules::ALL_ON;
     change(&mut recording.setup.options);
@@ -103,11 +103,11 @@ fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_
 // Stalls that the environment causes.
 
 /// Applies `script`, and runs for ten seconds without randomised timeouts.
-fn without_chance(change: impl Fn(&mut Options), script: impl Fn(&mut Run)) -> Run {
-    let mut options = Options::default();
+fn without_chance(change: impl Fn(&mut SimOptions), script: impl Fn(&mut Run)) -> Run {
+    let mut options = SimOptions::default();
     change(&mut options);
     let setup = without(&Setup { options, ..Setup::new(3, 1) }, &[Rule::RandomisedTimeouts]);
-    let mut run = Run::from_start(&setup, Start::State("S1:F1 1 / S2:F1 1 / S3:F1 1".into())).unwrap();
+    let mut run = Run::from_start(&setup, StartState::State("S1:F1 1 / S2:F1 1 / S3:F1 1".into())).unwrap();
     script(&mut run);
     wait(&mut run, 10_000);
     run
@@ -164,7 +164,7 @@ fn where_something_is_in_the_way_nothing_is_promised() {
 }
 
 /// Gives one link between two servers its own settings.
-fn one_link(run: &mut Run, link: Link) {
+fn one_link(run: &mut Run, link: LinkOptions) {
     act(run, Action::SetLink { from: Some(s(1)), to: Some(s(2)), link });
 }
 
@@ -173,11 +173,11 @@ fn one_bad_link_a_slow_disk_and_timeouts_that_are_too_close_are_in_the_way_as_we
     let nothing = |_: &mut Run| {};
     let runs = [
         ("a lossy link", {
-            without_chance(|_| {}, |run| one_link(run, Link { loss_ppm: 1, ..Link::default() }))
+            without_chance(|_| {}, |run| one_link(run, LinkOptions { loss_ppm: 1, ..LinkOptions::default() }))
         }),
         ("a slow link", {
             let latency = TimerRange { min_us: 10_000, max_us: 80_000 };
-            without_chance(|_| {}, |run| one_link(run, Link { latency, ..Link::default() }))
+            without_chance(|_| {}, |run| one_link(run, LinkOptions { latency, ..LinkOptions::default() }))
         }),
         ("a slow disk", {
             let fsync = TimerRange { min_us: 500, max_us: 50_001 };
@@ -196,8 +196,8 @@ fn one_bad_link_a_slow_disk_and_timeouts_that_are_too_close_are_in_the_way_as_we
 #[test]
 fn what_began_under_other_options_takes_its_time() {
     let minute = TimerRange { min_us: 60_000_000, max_us: 61_000_000 };
-    let patient = Options { client_attempts: 1000, ..Options::default() };
-    let options = Options { election: minute, ..patient };
+    let patient = SimOptions { client_attempts: 1000, ..SimOptions::default() };
+    let options = SimOptions { election: minute, ..patient };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, "S1:F1 1 / S2:F1 1 / S3:F1 1");
     act(&mut run, Action::SetOptions { options: patient.into() });
     submit(&mut run, put("x", "1"));
@@ -207,7 +207,7 @@ fn what_began_under_other_options_takes_its_time() {
 
 #[test]
 fn without_an_entry_of_its_own_term_a_leader_commits_nothing_and_answers_no_such_read() {
-    let options = Options { client_attempts: 1000, ..Options::default() };
+    let options = SimOptions { client_attempts: 1000, ..SimOptions::default() };
     let setup = Setup { options, ..Setup::new(3, 1) };
     let mut run = state_with(&setup, "S1:L2 1 / S2:F2 1 / S3:F2 1");
     let get = Op::Get { key: "x".into() };
@@ -219,7 +219,7 @@ fn without_an_entry_of_its_own_term_a_leader_commits_nothing_and_answers_no_such
 #[test]
 fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     let mut run = state(LED);
-    act(&mut run, Action::SetOptions { options: Options { noop: true, ..Options::default() }.into() });
+    act(&mut run, Action::SetOptions { options: SimOptions { noop: true, ..SimOptions::default() }.into() });
     for _ in 0..6 {
         let get = Op::Get { key: "x".into() };
         act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex), client: None });
@@ -227,7 +227,7 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     }
     assert_eq!(liveness(&run), None);
     // Nor is there a violation if the no-op was on from the start.
-    let options = Options { noop: true, client_attempts: 1000, ..Options::default() };
+    let options = SimOptions { noop: true, client_attempts: 1000, ..SimOptions::default() };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, LED);
     let get = Op::Get { key: "x".into() };
     act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::Lease), client: None });
@@ -237,14 +237,15 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
 
 #[test]
 fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_to_be_ignored() {
-    let far = Link { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..Link::default() };
+    let far =
+        LinkOptions { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..LinkOptions::default() };
     for stickiness in [false, true] {
-        let options = Options { stickiness, link: far, noop: true, ..Options::default() };
+        let options = SimOptions { stickiness, link: far, noop: true, ..SimOptions::default() };
         let setup = without(&Setup { options, ..Setup::new(3, 1) }, &[Rule::Stickiness]);
         let mut run = state_with(&setup, LED);
         submit(&mut run, put("x", "1"));
         wait(&mut run, 1000);
-        act(&mut run, Action::Change { change: Change::Remove(s(1)), at: Some(s(1)) });
+        act(&mut run, Action::Change { change: ConfigChange::Remove(s(1)), at: Some(s(1)) });
         wait(&mut run, 1000);
         // The log survives the crash, but commitIndex does not.
         crash(&mut run, 1);
@@ -262,11 +263,11 @@ fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_t
 
 /// Applies `script` to five servers, and runs for thirty seconds without randomised timeouts.
 fn five(ignoring: bool, script: impl Fn(&mut Run)) -> Run {
-    let mut options = Options::default();
+    let mut options = SimOptions::default();
     (options.pre_vote, options.check_quorum, options.stickiness) = (ignoring, ignoring, ignoring);
     let setup = without(&Setup { options, ..Setup::new(5, 1) }, &[Rule::RandomisedTimeouts]);
     let start = "S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1";
-    let mut run = Run::from_start(&setup, Start::State(start.into())).unwrap();
+    let mut run = Run::from_start(&setup, StartState::State(start.into())).unwrap();
     script(&mut run);
     wait(&mut run, 30_000);
     run
@@ -274,8 +275,11 @@ fn five(ignoring: bool, script: impl Fn(&mut Run)) -> Run {
 
 /// All links from and to these are lossy from now on.
 fn lossy(run: &mut Run, servers: &str) {
-    let link =
-        Link { loss_ppm: 300_000, latency: TimerRange { min_us: 0, max_us: 900_000 }, ..Link::default() };
+    let link = LinkOptions {
+        loss_ppm: 300_000,
+        latency: TimerRange { min_us: 0, max_us: 900_000 },
+        ..LinkOptions::default()
+    };
     for bad in set(servers).iter() {
         for other in set("12345").iter().filter(|&other| other != bad) {
             act(run, Action::SetLink { from: Some(bad), to: Some(other), link });
@@ -297,13 +301,13 @@ fn hold_one(run: &mut Run, from: u8, to: u8) {
 
 #[test]
 fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_there() {
-    type Script = fn(&mut Run);
-    let cut: Script = |run| {
+    type FaultScript = fn(&mut Run);
+    let cut: FaultScript = |run| {
         act(run, groups("123 45"));
     };
     // Each case says whether disruptive servers are ignored, which servers must elect a leader, and whether
     // the broken rule prevents that.
-    let table: [(&str, bool, &str, bool, Script); 12] = [
+    let table: [(&str, bool, &str, bool, FaultScript); 12] = [
         ("two are down", false, "123", true, |run| {
             crash(run, 4);
             crash(run, 5);
@@ -347,7 +351,7 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
     ];
     for (what, ignoring, promised, violated, script) in table {
         let run = five(ignoring, script);
-        assert_eq!(run.checker().promised().unwrap_or(ServerSet::EMPTY), set(promised), "{what}");
+        assert_eq!(run.checker().healthy_majority().unwrap_or(ServerSet::EMPTY), set(promised), "{what}");
         assert_eq!(liveness(&run).is_some(), violated, "{what}: {:?}", run.violations());
         let told = liveness(&run).map_or(String::new(), |violation| violation.sentence.to_string());
         assert!(!violated || told.contains("prevented S1, S2 and S3"), "{what}: {told}");
@@ -357,10 +361,10 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
 #[test]
 fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_promised_nothing() {
     // S1 is a stale leader that S2 follows. Without CheckQuorum, S1 does not notice (D6.2).
-    let options = Options { client_attempts: 1000, ..Options::default() };
+    let options = SimOptions { client_attempts: 1000, ..SimOptions::default() };
     let five = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2 / S5:F2 2";
     for check_quorum in [false, true] {
-        let options = Options { check_quorum, ..options.clone() };
+        let options = SimOptions { check_quorum, ..options.clone() };
         let mut run = state_with(&Setup { options, ..Setup::new(5, 1) }, five);
         act(&mut run, groups("12 345"));
         wait(&mut run, 5000);
@@ -373,8 +377,9 @@ fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_promised_noth
 
 #[test]
 fn logs_far_behind_are_given_time_and_so_are_clients_until_then() {
-    let link = Link { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..Link::default() };
-    let options = Options { link, client_attempts: 1000, ..Options::default() };
+    let link =
+        LinkOptions { latency: TimerRange { min_us: 45_000, max_us: 50_000 }, ..LinkOptions::default() };
+    let options = SimOptions { link, client_attempts: 1000, ..SimOptions::default() };
     let setup = Setup { options, ..Setup::new(3, 1) };
     let long = "1".repeat(300);
     let mut run = state_with(&setup, &format!("S1:L2 {long}2 / S2:F2 / S3:F2"));
@@ -416,23 +421,23 @@ fn each_action_begins_the_waiting_anew_and_questions_do_not() {
 
 #[test]
 fn a_cluster_that_changes_all_the_time_is_well() {
-    let link = Link { latency: TimerRange { min_us: 1000, max_us: 30_000 }, ..Link::default() };
+    let link = LinkOptions { latency: TimerRange { min_us: 1000, max_us: 30_000 }, ..LinkOptions::default() };
     for seed in 1..4 {
-        let options = Options {
+        let options = SimOptions {
             noop: true,
             link,
             workload_every_us: 100_000,
             snapshot_every: 20,
-            ..Options::default()
+            ..SimOptions::default()
         };
         let mut run = state_with(&Setup { options, ..Setup::new(3, seed) }, LED);
         for round in 0..4u8 {
             wait(&mut run, 12_000);
             let led = leader(&run).expect("somebody leads");
             act(&mut run, Action::Boot { server: s(4 + round) });
-            act(&mut run, Action::Change { change: Change::Add(s(4 + round)), at: None });
+            act(&mut run, Action::Change { change: ConfigChange::Add(s(4 + round)), at: None });
             wait(&mut run, 12_000);
-            act(&mut run, Action::Change { change: Change::Remove(led), at: None });
+            act(&mut run, Action::Change { change: ConfigChange::Remove(led), at: None });
             wait(&mut run, 3000);
             act(&mut run, Action::Crash { server: led });
         }
@@ -445,17 +450,17 @@ fn a_cluster_that_changes_all_the_time_is_well() {
 /// Three of four servers are up, a majority of both configurations, and none of them can be elected.
 #[test]
 fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_needed() {
-    let mut run = still(&Setup::new(3, 1), LED);
+    let mut run = manual_state(&Setup::new(3, 1), LED);
     let change = |run: &mut Run, change| {
         act(run, Action::Change { change, at: Some(s(1)) });
         settle(run);
     };
     replicate(&mut run, 1, 2);
     act(&mut run, Action::Boot { server: s(4) });
-    change(&mut run, Change::Learner(s(4)));
+    change(&mut run, ConfigChange::Learner(s(4)));
     [2, 3, 4, 4, 4].into_iter().for_each(|to| replicate(&mut run, 1, to));
     // Only S1 has the entry that promotes S4, and only S4 receives the next leader's entry.
-    change(&mut run, Change::Add(s(4)));
+    change(&mut run, ConfigChange::Add(s(4)));
     drop_all(&mut run, |_| true);
     elect_by(&mut run, 3, &[2]);
     propose(&mut run, 3, "a");
@@ -467,12 +472,12 @@ fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_need
     act(&mut run, Action::Manual { on: false });
     wait(&mut run, 60_000);
     assert_eq!(run.checker().leaders().count(), 2, "no server is elected after S3");
-    assert_eq!((run.checker().promised(), liveness(&run)), (None, None));
+    assert_eq!((run.checker().healthy_majority(), liveness(&run)), (None, None));
 
     restart(&mut run, 3);
     wait(&mut run, 60_000);
     assert!(leader(&run).is_some());
-    assert_eq!((run.checker().promised(), liveness(&run)), (Some(set("1234")), None));
+    assert_eq!((run.checker().healthy_majority(), liveness(&run)), (Some(set("1234")), None));
 }
 
 /// The voter S9 can send, but receives from no other voter, and PreVote is off. S5 was removed before S9

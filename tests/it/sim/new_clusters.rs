@@ -3,18 +3,18 @@
 use crate::common;
 
 use common::{any_leader, crash, leader, log, restart, s, wait};
-use wavetank::explain::{Scene, ballot, sentence};
+use wavetank::explain::{TraceContext, forecast_election, sentence};
 use wavetank::raft::Term;
-use wavetank::sim::{Action, Bootstrap, Fault, Options, Setup};
+use wavetank::sim::{Action, Bootstrap, ScheduledFault, Setup, SimOptions};
 use wavetank::timeline::Run;
 
-fn cluster(options: Options, seed: u64) -> Run {
-    Run::new(&Setup { options: Options { noop: true, ..options }, ..Setup::new(3, seed) }).unwrap()
+fn cluster(options: SimOptions, seed: u64) -> Run {
+    Run::new(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(3, seed) }).unwrap()
 }
 
 /// A new cluster that needs every vote, after one of its servers has been down for a while.
 fn waiting(ms: u64) -> Run {
-    let mut run = cluster(Options { unanimous_start: true, ..Options::default() }, 1);
+    let mut run = cluster(SimOptions { unanimous_start: true, ..SimOptions::default() }, 1);
     crash(&mut run, 3);
     wait(&mut run, ms);
     run
@@ -34,10 +34,10 @@ fn only_the_first_leader_needs_every_vote_and_waiting_for_it_violates_nothing() 
 #[test]
 fn explanations_say_why_a_majority_is_not_enough() {
     let run = waiting(1000);
-    let scene = Scene::of(&run);
+    let scene = TraceContext::of(&run);
     let told: String = scene.trace.iter().map(|event| sentence(event, scene).text.to_string()).collect();
     assert!(told.contains("needs every vote") && !told.contains("majority"), "{told}");
-    let why = ballot(run.world(), s(1)).unwrap().why_not().unwrap().to_string();
+    let why = forecast_election(run.world(), s(1)).unwrap().why_not().unwrap().to_string();
     assert!(why.ends_with("a candidate whose log is empty needs every vote"), "{why}");
 }
 
@@ -46,11 +46,11 @@ fn first_entries_survive_faults_and_their_term_has_no_leader() {
     for (bootstrap, first) in [(Bootstrap::Configuration, "1"), (Bootstrap::Members, "111")] {
         for seed in 0..10 {
             let mut run =
-                cluster(Options { bootstrap, workload_every_us: 100_000, ..Options::default() }, seed);
+                cluster(SimOptions { bootstrap, workload_every_us: 100_000, ..SimOptions::default() }, seed);
             assert_eq!(log(&run, 2), first);
             crash(&mut run, 1);
             restart(&mut run, 1);
-            for fault in [Fault::CrashLeader, Fault::Partition] {
+            for fault in [ScheduledFault::CrashLeader, ScheduledFault::Partition] {
                 run.act(Action::Schedule { fault, every_us: 1_500_000, for_us: Some(400_000) }).unwrap();
             }
             wait(&mut run, 5000);

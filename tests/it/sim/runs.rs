@@ -5,15 +5,15 @@
 
 use crate::common;
 #[allow(dead_code)]
-use crate::common::digests as storms;
+use crate::common::seeded_fault_runs as storms;
 
 use common::*;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 use wavetank::kv::Op;
 use wavetank::raft::{Rule, Rules, ServerId, Term, Timer};
-use wavetank::sim::{Action, Digest, Endpoint, PacketName, Refusal, Setup, What, notation};
-use wavetank::timeline::{FORMAT, Recording, RecordingError, Run, SEMANTICS, Script, Stamp};
+use wavetank::sim::{Action, ActionRefusal, Digest, Endpoint, EventKind, PacketName, Setup, notation};
+use wavetank::timeline::{FORMAT, Recording, RecordingError, ReplayCursor, Run, RunTimestamp, SEMANTICS};
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/run.json");
 /// The digest of the golden recording's run.
@@ -28,10 +28,11 @@ fn twenty_actions() -> Run {
     submit(&mut run, put("x", "1"));
     wait(&mut run, 100);
     submit(&mut run, Op::Cas { key: "x".into(), expect: Some("1".into()), value: "2".into() });
-    let (message, _) = on_way(&run, first.number(), follower.number()).pop().unwrap_or_else(|| {
-        act(&mut run, Action::Send { from: first, to: follower, empty: false });
-        on_way(&run, first.number(), follower.number())[0].clone()
-    });
+    let (message, _) =
+        in_flight_between(&run, first.number(), follower.number()).pop().unwrap_or_else(|| {
+            act(&mut run, Action::Send { from: first, to: follower, empty: false });
+            in_flight_between(&run, first.number(), follower.number())[0].clone()
+        });
     act(&mut run, Action::Hold { message });
     act(&mut run, Action::Duplicate { message });
     wait(&mut run, 30);
@@ -166,7 +167,7 @@ fn how_many_events_are_kept_changes_nothing() {
 
 #[test]
 fn a_run_that_stands_still_between_actions_is_replayed_too() {
-    let mut run = still(&Setup::new(3, 1), "S1 1 / S2 1 / S3 1");
+    let mut run = manual_state(&Setup::new(3, 1), "S1 1 / S2 1 / S3 1");
     elect_by(&mut run, 2, &[3]);
     propose(&mut run, 2, "a");
     // One write of two is done when the next action comes.
@@ -186,7 +187,7 @@ proptest! {
 
     #[test]
     fn any_storm_is_done_again_by_its_recording_and_by_its_text(seed in any::<u64>()) {
-        let run = storms::storm(seed);
+        let run = storms::fault_run(seed);
         let read = Recording::from_json(&run.recording().to_json()).unwrap();
         prop_assert_eq!(&read, &run.recording());
         let again = Run::replay(&read).unwrap();
@@ -197,8 +198,8 @@ proptest! {
 
     #[test]
     fn a_recording_that_is_done_step_by_step_is_the_same_run(seed in any::<u64>()) {
-        let storm = storms::storm(seed);
-        let (mut run, mut script) = Script::begin(&storm.recording()).unwrap();
+        let storm = storms::fault_run(seed);
+        let (mut run, mut script) = ReplayCursor::begin(&storm.recording()).unwrap();
         let mut actions = 0;
         loop {
             let (before, next_us) = (run.world().now_us(), script.next_us(&mut run));
@@ -214,7 +215,7 @@ proptest! {
 
     #[test]
     fn a_branch_is_what_the_run_was_at_that_moment(seed in any::<u64>(), steps in 0_usize..3000) {
-        let recording = storms::storm(seed).recording();
+        let recording = storms::fault_run(seed).recording();
         let mut run = Run::new(&recording.setup).unwrap();
         run.keep_events(0);
         let mut actions = recording.actions.iter().peekable();
@@ -237,12 +238,12 @@ proptest! {
 // Branches.
 
 /// The key of a latency sample: link, time bucket, and ordinal in that bucket.
-type Key = (Endpoint, Endpoint, u64, u64);
+type LatencyKey = (Endpoint, Endpoint, u64, u64);
 
 /// Runs for `ms`, and returns the sampled latencies by key, and the election timeouts by server and term.
-fn draws(run: &mut Run, ms: u64) -> (BTreeMap<Key, u64>, BTreeMap<(ServerId, Term), u64>) {
+fn draws(run: &mut Run, ms: u64) -> (BTreeMap<LatencyKey, u64>, BTreeMap<(ServerId, Term), u64>) {
     let until_us = run.world().now_us() + ms * 1000;
-    let mut keys: BTreeMap<PacketName, Key> = BTreeMap::new();
+    let mut keys: BTreeMap<PacketName, LatencyKey> = BTreeMap::new();
     let mut ordinals: BTreeMap<(Endpoint, Endpoint, u64), u64> = BTreeMap::new();
     let (mut travels, mut timeouts) = (BTreeMap::new(), BTreeMap::new());
     while run.next_us().is_some_and(|at_us| at_us <= until_us) {
@@ -254,7 +255,7 @@ fn draws(run: &mut Run, ms: u64) -> (BTreeMap<Key, u64>, BTreeMap<(ServerId, Ter
             keys.insert(*name, (name.from, name.to, bucket, *ordinal));
             *ordinal += 1;
         }
-        if let What::Delivered { message, .. } = &event.what
+        if let EventKind::Delivered { message, .. } = &event.what
             && let Some(key) = keys.get(message)
         {
             travels.insert(*key, event.at_us - message.sent_us);
@@ -320,7 +321,7 @@ fn a_branch_that_only_looks_is_the_same_run() {
     assert_eq!(branch.stamp(), middle);
     let mut again = Run::replay(&branch.recording()).unwrap();
     assert_eq!(again.digest(), branch.digest());
-    assert!(run.branch_at(Stamp { at_us: u64::MAX, k: 0 }).unwrap().digest() == run.digest());
+    assert!(run.branch_at(RunTimestamp { at_us: u64::MAX, k: 0 }).unwrap().digest() == run.digest());
     // From there on, the runs are independent.
     wait(&mut again, 1000);
     wait(&mut run, 1000);
@@ -392,11 +393,13 @@ fn a_server_that_does_not_exist_is_named_in_an_event_or_an_error() {
     // An action on S9 in a cluster of five is refused, but the recording is valid.
     let mut recording = twenty_actions().recording();
     let end = recording.end;
-    recording.actions.push(wavetank::timeline::Stamped { when: end, action: Action::Crash { server: s(9) } });
+    recording
+        .actions
+        .push(wavetank::timeline::TimedAction { when: end, action: Action::Crash { server: s(9) } });
     let run = Run::replay(&recording).unwrap();
-    let missed = Refusal::NoSuchServer { server: s(9), servers: 5 };
+    let missed = ActionRefusal::NoSuchServer { server: s(9), servers: 5 };
     let last = run.events().back().unwrap();
-    assert_eq!(last.what, What::Acted { action: Action::Crash { server: s(9) }, refused: Some(missed) });
+    assert_eq!(last.what, EventKind::Acted { action: Action::Crash { server: s(9) }, refused: Some(missed) });
     // S10 is not a valid id.
     let why = changed("\"server\": \"S", "\"server\": \"S9").unwrap_err().to_string();
     assert!(why.contains("is not a server; use one of S1 to S9"), "{why}");

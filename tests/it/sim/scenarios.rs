@@ -1,15 +1,15 @@
 //! The scenarios of labs 3A to 3C of a well-known course on distributed systems. Figure 7, Figure 8 step by
-//! step, and one-way links are in `tests/it/sim/stories.rs`.
+//! step, and one-way links are in `tests/it/sim/cluster_scenarios.rs`.
 
 use crate::common;
-use crate::common::lab;
+use crate::common::cluster_scenarios;
 
+use cluster_scenarios::*;
 use common::*;
-use lab::*;
 use std::collections::BTreeSet;
 use wavetank::check::Property;
-use wavetank::raft::{AppendOutcome, Backtracking, Body, Rule, ServerId, ServerSet, TimerRange};
-use wavetank::sim::{Action, Content, Link, Setup, What};
+use wavetank::raft::{AppendOutcome, Backtracking, MessageBody, Rule, ServerId, ServerSet, TimerRange};
+use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, Setup};
 use wavetank::timeline::Run;
 
 // 3A: elections.
@@ -58,7 +58,7 @@ fn of_seven_servers_any_four_have_a_leader_again_and_again() {
     let mut run = cluster(7, 2);
     let all = ServerSet::first(7);
     await_leader(&mut run, all);
-    let mut dice = Dice::new(2);
+    let mut dice = TestRng::new(2);
     for _ in 0..20 {
         let mut gone = ServerSet::EMPTY;
         while gone.iter().count() < 3 {
@@ -71,7 +71,7 @@ fn of_seven_servers_any_four_have_a_leader_again_and_again() {
             leader_of(run, all.minus(gone)).is_some()
         });
     }
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 // 3B: the log.
@@ -120,8 +120,8 @@ fn two_of_three_go_on_without_the_third_and_one_does_not_go_on_without_the_other
     cut_off(&mut run, all.minus(only(first)));
     propose_many(&mut run, first, 3);
     wait(&mut run, 2000);
-    assert!((1..=3).all(|n| commit(&run, n) <= committed), "{}", story(&run));
-    comes_together(&mut run);
+    assert!((1..=3).all(|n| commit(&run, n) <= committed), "{}", recent_events(&run));
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn leaders_fail_one_after_the_other_and_the_last_one_alone_agrees_on_nothing() {
     propose_to_leaders(&mut run);
     wait(&mut run, 3000);
     assert_eq!(run.checker().committed(), committed);
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn who_was_cut_off_gets_what_was_agreed_on_meanwhile() {
     connect_all(&mut run);
     agree(&mut run, 3);
     assert!(commit(&run, follower.number()) >= behind + 11);
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn with_three_of_five_gone_nothing_is_agreed_on_and_with_them_back_everything_is
     assert!(before.0 <= committed.0 + 1);
     agree(&mut run, 5);
     assert!(run.checker().committed() > committed);
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn two_deposed_leaders_come_back_one_after_the_other_and_follow() {
     let third = await_leader(&mut run, all.minus(only(second)));
     assert!(![first, second].contains(&third), "the first lacks what was agreed on meanwhile");
     agree(&mut run, 2);
-    comes_together(&mut run);
+    assert_converges(&mut run);
     let lost = [first, second].map(|id| server(&run, id.number()).store.submitted());
     assert_eq!(lost, [0, 0], "what they were asked for while they were alone is gone");
 }
@@ -251,9 +251,9 @@ fn back_up(backtracking: Backtracking) -> Vec<usize> {
             .iter()
             .filter(|event| event.id.0 >= since)
             .filter_map(|event| match &event.what {
-                What::Delivered { content: Content::Raft(message), .. } if message.from == id => {
+                EventKind::Delivered { content: PacketContent::Raft(message), .. } if message.from == id => {
                     match message.body {
-                        Body::AppendEntriesReply {
+                        MessageBody::AppendEntriesReply {
                             prev_index,
                             outcome: AppendOutcome::Mismatch { .. },
                             ..
@@ -267,7 +267,7 @@ fn back_up(backtracking: Backtracking) -> Vec<usize> {
         places.len()
     };
     let places = list(with_first).into_iter().map(refused_by).collect();
-    comes_together(&mut run);
+    assert_converges(&mut run);
     places
 }
 
@@ -309,7 +309,7 @@ fn no_more_messages_are_sent_than_the_work_needs() {
 fn everyone_crashes_and_what_was_agreed_on_is_still_there() {
     let mut run = cluster(3, 14);
     await_leader(&mut run, ServerSet::first(3));
-    assert!(matches!(ask(&mut run, put("x", "kept")), wavetank::sim::Outcome::Done(_)));
+    assert!(matches!(ask(&mut run, put("x", "kept")), wavetank::sim::RequestOutcome::Done(_)));
     agree(&mut run, 3);
     (1..=3).for_each(|n| crash(&mut run, n));
     restart_all(&mut run);
@@ -325,7 +325,7 @@ fn everyone_crashes_and_what_was_agreed_on_is_still_there() {
     agree(&mut run, 2);
     restart(&mut run, second.number());
     agree(&mut run, 3);
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -356,7 +356,7 @@ fn majorities_that_share_only_one_server_take_turns() {
         agree(&mut run, 3);
         restart_all(&mut run);
     }
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -375,7 +375,7 @@ fn the_one_that_was_cut_off_and_a_restarted_leader_agree() {
     agree(&mut run, 2);
     assert_eq!(leader(&run), Some(first), "the other lacks what was agreed on");
     restart(&mut run, one.number());
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 /// Leaders take commands and crash again and again, some as soon as they have them, some when a few
@@ -383,7 +383,7 @@ fn the_one_that_was_cut_off_and_a_restarted_leader_agree() {
 fn figure_8(seed: u64, rules_off: &[Rule]) -> Run {
     let mut run = run_of(&without(&Setup::new(5, seed), rules_off));
     run.keep_events(1000);
-    let mut dice = Dice::new(seed);
+    let mut dice = TestRng::new(seed);
     for _ in 0..300 {
         propose_to_leaders(&mut run);
         let leader = leader(&run);
@@ -412,7 +412,7 @@ fn figure_8_at_random_breaks_nothing_unless_entries_of_older_terms_are_committed
     for seed in [0, 1, 2, 3, 120] {
         let mut run = figure_8(seed, &[]);
         assert!(run.checker().leaders().count() > 20, "many have led, and crashed");
-        comes_together(&mut run);
+        assert_converges(&mut run);
     }
     // Not every seed produces Figure 8, but this one does.
     let run = figure_8(120, &[Rule::CommitOnlyCurrentTerm]);
@@ -427,14 +427,14 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
         setup.options.backtracking = Backtracking::ConflictHints;
         let mut run = run_of(&setup);
         run.keep_events(1000);
-        let mut dice = Dice::new(100 + seed);
+        let mut dice = TestRng::new(100 + seed);
         let mut gone = ServerSet::EMPTY;
         let mut led = 0;
         for round in 0..600 {
             if round == 200 {
                 // From now on a message can overtake those that were sent a long time before it.
                 let latency = TimerRange { min_us: 1_000, max_us: 120_000 };
-                let link = Link { latency, loss_ppm: 100_000, ..Link::default() };
+                let link = LinkOptions { latency, loss_ppm: 100_000, ..LinkOptions::default() };
                 act(&mut run, Action::SetLink { from: None, to: None, link });
             }
             propose_to_leaders(&mut run);
@@ -455,19 +455,19 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
             }
         }
         assert!(led > 10, "{led}");
-        act(&mut run, Action::SetLink { from: None, to: None, link: Link::default() });
-        comes_together(&mut run);
+        act(&mut run, Action::SetLink { from: None, to: None, link: LinkOptions::default() });
+        assert_converges(&mut run);
     }
 }
 
 #[test]
 fn on_bad_links_everything_is_agreed_on_all_the_same() {
     let mut setup = Setup::new(5, 17);
-    setup.options.link = Link {
+    setup.options.link = LinkOptions {
         latency: TimerRange { min_us: 0, max_us: 27_000 },
         loss_ppm: 100_000,
         duplicate_ppm: 50_000,
-        ..Link::default()
+        ..LinkOptions::default()
     };
     let mut run = run_of(&setup);
     let mut asked = 0;
@@ -480,7 +480,7 @@ fn on_bad_links_everything_is_agreed_on_all_the_same() {
         }
         agree(&mut run, 3);
     }
-    comes_together(&mut run);
+    assert_converges(&mut run);
     let submitted = server(&run, 1).store.submitted();
     assert!(submitted > asked / 2 && submitted <= asked, "{submitted} of {asked}");
 }
@@ -490,7 +490,7 @@ fn churn(setup: &Setup, seed: u64) -> usize {
     let mut run = run_of(setup);
     run.keep_events(10_000_000);
     let all = everyone(&run);
-    let mut dice = Dice::new(seed);
+    let mut dice = TestRng::new(seed);
     let mut gone = ServerSet::EMPTY;
     for round in 0..40 {
         for n in 0..5 {
@@ -517,7 +517,7 @@ fn churn(setup: &Setup, seed: u64) -> usize {
     connect_all(&mut run);
     restart_all(&mut run);
     until(&mut run, 120_000, "the client is through", |run| run.world().clients()[0].call.is_none());
-    comes_together(&mut run);
+    assert_converges(&mut run);
     assert_words(&run)
 }
 
@@ -534,7 +534,8 @@ fn what_a_client_was_told_is_true_on_bad_links_as_well() {
     for seed in 0..4 {
         let mut setup = Setup::new(5, seed);
         let latency = TimerRange { min_us: 0, max_us: 27_000 };
-        setup.options.link = Link { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..Link::default() };
+        setup.options.link =
+            LinkOptions { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..LinkOptions::default() };
         let done = churn(&setup, seed);
         assert!(done > 100, "{done} of 200");
     }

@@ -4,22 +4,23 @@
 //! `tests/it/raft/figure2.rs`.
 
 use crate::common;
-use crate::common::lab;
+use crate::common::cluster_scenarios;
 
+use cluster_scenarios::*;
 use common::*;
-use lab::*;
-use wavetank::raft::{Body, Change, Message, Rule, ServerSet, Term, Timer};
-use wavetank::sim::{Action, Options, Setup};
+use wavetank::raft::{ConfigChange, Message, MessageBody, Rule, ServerSet, Term, Timer};
+use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::Run;
 
-fn cluster_with(servers: u8, seed: u64, options: Options) -> Run {
-    let mut run = run_of(&Setup { options: Options { noop: true, ..options }, ..Setup::new(servers, seed) });
+fn cluster_with(servers: u8, seed: u64, options: SimOptions) -> Run {
+    let mut run =
+        run_of(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(servers, seed) });
     run.keep_events(1_000_000);
     run
 }
 
-fn cautious() -> Options {
-    Options { pre_vote: true, check_quorum: true, stickiness: true, ..Options::default() }
+fn cautious() -> SimOptions {
+    SimOptions { pre_vote: true, check_quorum: true, stickiness: true, ..SimOptions::default() }
 }
 
 // Combinations of options.
@@ -49,19 +50,19 @@ fn with_pre_votes_a_majority_that_has_given_up_a_leader_replaces_it() {
     drop_all(&mut run, |_| true);
     // S2 times out while both others still hear from S1.
     time_out(&mut run, 2);
-    ask_by_hand(&mut run, 2, 1);
-    ask_by_hand(&mut run, 2, 3);
+    deliver_round_trip(&mut run, 2, 1);
+    deliver_round_trip(&mut run, 2, 3);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:F2 2 c1");
     // Now S3 times out, and S2 has lost its leader too.
     time_out(&mut run, 3);
-    ask_by_hand(&mut run, 3, 1);
+    deliver_round_trip(&mut run, 3, 1);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:P2 2 c1");
-    ask_by_hand(&mut run, 3, 2);
+    deliver_round_trip(&mut run, 3, 2);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:C3 2 c1");
     // The leader ignores the election; S2 does not.
-    ask_by_hand(&mut run, 3, 1);
+    deliver_round_trip(&mut run, 3, 1);
     assert_state(&run, "S1:L2 2 c1 / S2:P2 2 c1 / S3:C3 2 c1");
-    ask_by_hand(&mut run, 3, 2);
+    deliver_round_trip(&mut run, 3, 2);
     assert_eq!((leader(&run), term(&run, 2), term(&run, 1)), (Some(s(3)), Term(3), Term(2)));
     act(&mut run, Action::Manual { on: false });
     until(&mut run, 1000, "S1 follows", |run| server(run, 1).node.leader() == Some(s(3)));
@@ -71,24 +72,25 @@ fn with_pre_votes_a_majority_that_has_given_up_a_leader_replaces_it() {
 #[test]
 fn a_leader_that_hears_no_majority_gives_up_though_nobody_else_can_be_elected() {
     for check_quorum in [false, true] {
-        let mut run = cluster_with(5, 2, Options { check_quorum, pre_vote: true, ..Options::default() });
+        let mut run =
+            cluster_with(5, 2, SimOptions { check_quorum, pre_vote: true, ..SimOptions::default() });
         elect(&mut run, 1);
         wait(&mut run, 200);
         cut_off(&mut run, set("345"));
         wait(&mut run, 1000);
         assert_eq!(leader(&run).is_none(), check_quorum);
-        comes_together(&mut run);
+        assert_converges(&mut run);
     }
 }
 
 #[test]
 fn in_a_joint_configuration_it_takes_both_majorities_to_commit_and_to_elect() {
-    let mut run = cluster_with(3, 3, Options::default());
+    let mut run = cluster_with(3, 3, SimOptions::default());
     elect(&mut run, 1);
     agree(&mut run, 3);
     boot(&mut run, 4);
     boot(&mut run, 5);
-    reconfigure(&mut run, Change::Joint { voters: set("345"), learners: set(""), manual: true });
+    reconfigure(&mut run, ConfigChange::Joint { voters: set("345"), learners: set(""), manual: true });
     until(&mut run, 1000, "all have everything", all_equal);
     // Without a majority of each configuration, neither S1 nor any other remaining server can be elected.
     for (gone, lacks) in [("23", "two of 123"), ("45", "two of 345")] {
@@ -102,43 +104,45 @@ fn in_a_joint_configuration_it_takes_both_majorities_to_commit_and_to_elect() {
         restart(&mut run, 1);
         wait(&mut run, 3000);
         assert_eq!(leader(&run), None, "it lacks {lacks}");
-        comes_together(&mut run);
+        assert_converges(&mut run);
     }
     cut_off(&mut run, set("24"));
     agree(&mut run, 3);
-    reconfigure(&mut run, Change::Leave);
-    until(&mut run, 1000, "the new one is in force", |run| all_go_by(run, set("35"), "345", ""));
+    reconfigure(&mut run, ConfigChange::Leave);
+    until(&mut run, 1000, "the new one is in force", |run| all_use_configuration(run, set("35"), "345", ""));
     assert_eq!(broken(&run), []);
 }
 
 #[test]
 fn a_leader_is_replaced_by_a_newcomer_that_leads_already_in_the_joint_configuration() {
     for snapshot_every in [0, 5] {
-        let mut run = cluster_with(3, 3, Options { snapshot_every, ..cautious() });
+        let mut run = cluster_with(3, 3, SimOptions { snapshot_every, ..cautious() });
         elect(&mut run, 1);
         for _ in 0..10 {
             agree(&mut run, 3);
         }
         boot(&mut run, 4);
-        reconfigure(&mut run, Change::Joint { voters: set("234"), learners: set(""), manual: true });
+        reconfigure(&mut run, ConfigChange::Joint { voters: set("234"), learners: set(""), manual: true });
         until(&mut run, 1000, "all know of the joint configuration, and have everything", |run| {
             equal(run, set("1234")) && (1..=4).all(|n| server(run, n).node.configuration().is_joint())
         });
         agree(&mut run, 4);
         let one = await_leader(&mut run, set("1234"));
-        hand_over(&mut run, if one == s(4) { s(2) } else { s(4) });
+        transfer_leadership(&mut run, if one == s(4) { s(2) } else { s(4) });
         until(&mut run, 500, "another leads", |run| leader(run).is_some_and(|leader| leader != one));
         let mut two = leader(&run).unwrap();
         if two != s(4) {
             wait(&mut run, 200);
-            hand_over(&mut run, s(4));
+            transfer_leadership(&mut run, s(4));
             until(&mut run, 500, "S4 leads", |run| leader(run) == Some(s(4)));
             two = s(4);
         }
         assert!(server(&run, two.number()).node.configuration().is_joint());
         wait(&mut run, 200);
-        reconfigure(&mut run, Change::Leave);
-        until(&mut run, 500, "they go by the new one", |run| all_go_by(run, set("234"), "234", ""));
+        reconfigure(&mut run, ConfigChange::Leave);
+        until(&mut run, 500, "they go by the new one", |run| {
+            all_use_configuration(run, set("234"), "234", "")
+        });
         // S1 can't win any more, and disturbs nobody.
         let elected = term(&run, 4);
         wait(&mut run, 3000);
@@ -154,10 +158,10 @@ fn a_leader_is_replaced_by_a_newcomer_that_leads_already_in_the_joint_configurat
 
 /// Transfers leadership from server to server while a client appends. With `faults`, the target or another
 /// server may fail during a transfer. Returns the number of successful transfers.
-fn hand_over_and_over(options: Options, seed: u64, faults: bool) -> usize {
-    let mut run = cluster_with(5, seed, Options { sessions: true, ..options });
+fn hand_over_and_over(options: SimOptions, seed: u64, faults: bool) -> usize {
+    let mut run = cluster_with(5, seed, SimOptions { sessions: true, ..options });
     let all = ServerSet::first(5);
-    let mut dice = Dice::new(seed);
+    let mut dice = TestRng::new(seed);
     let mut came_off = 0;
     for round in 0..30 {
         for n in 0..3 {
@@ -182,15 +186,15 @@ fn hand_over_and_over(options: Options, seed: u64, faults: bool) -> usize {
         connect_all(&mut run);
         restart_all(&mut run);
     }
-    hear_out(&mut run);
-    comes_together(&mut run);
+    await_client(&mut run);
+    assert_converges(&mut run);
     assert_eq!(assert_words_once(&run), 90, "every word is done");
     came_off
 }
 
 #[test]
 fn leadership_goes_from_one_to_the_next_while_a_client_is_served() {
-    for (options, seed) in [(Options::default(), 1), (cautious(), 2), (cautious(), 3)] {
+    for (options, seed) in [(SimOptions::default(), 1), (cautious(), 2), (cautious(), 3)] {
         let came_off = hand_over_and_over(options, seed, false);
         assert!(came_off >= 28, "{came_off} of 30");
     }
@@ -198,7 +202,7 @@ fn leadership_goes_from_one_to_the_next_while_a_client_is_served() {
 
 #[test]
 fn leadership_is_handed_over_under_faults() {
-    for (options, seed) in [(Options::default(), 4), (cautious(), 5), (cautious(), 6)] {
+    for (options, seed) in [(SimOptions::default(), 4), (cautious(), 5), (cautious(), 6)] {
         let came_off = hand_over_and_over(options, seed, true);
         assert!((10..30).contains(&came_off), "{came_off} of 30: some fail, most don't");
     }
@@ -207,9 +211,9 @@ fn leadership_is_handed_over_under_faults() {
 // Slow voters.
 
 /// Leaders crash again and again, and these messages take one to two seconds.
-fn elections_with_slow(seed: u64, options: Options, slow: impl Fn(&Message) -> bool) -> Run {
+fn elections_with_slow(seed: u64, options: SimOptions, slow: impl Fn(&Message) -> bool) -> Run {
     let mut run = cluster_with(5, seed, options);
-    let mut dice = Dice::new(seed);
+    let mut dice = TestRng::new(seed);
     for round in 0..10 {
         for n in 0..5 {
             append_word(&mut run, &(5 * round + n).to_string());
@@ -227,25 +231,25 @@ fn elections_with_slow(seed: u64, options: Options, slow: impl Fn(&Message) -> b
 /// Asserts that leaders were elected, and that the client's answers were correct.
 #[track_caller]
 fn assert_survived(mut run: Run) {
-    hear_out(&mut run);
-    comes_together(&mut run);
+    await_client(&mut run);
+    assert_converges(&mut run);
     let led = run.checker().leaders().filter(|(term, _)| *term > Term(0)).count();
     assert!(led >= 8, "{led} leaders");
     assert!(assert_words(&run) >= 40);
 }
 
 fn asks_for_a_vote(message: &Message) -> bool {
-    matches!(message.body, Body::RequestVote { .. } | Body::PreVote { .. })
+    matches!(message.body, MessageBody::RequestVote { .. } | MessageBody::PreVote { .. })
 }
 
 fn gives_a_vote(message: &Message) -> bool {
-    matches!(message.body, Body::RequestVoteReply { .. } | Body::PreVoteReply { .. })
+    matches!(message.body, MessageBody::RequestVoteReply { .. } | MessageBody::PreVoteReply { .. })
 }
 
 #[test]
 fn two_voters_who_hear_of_elections_late_hold_nobody_up() {
     let slow = |message: &Message| asks_for_a_vote(message) && set("12").contains(message.to);
-    for options in [Options::default(), cautious()] {
+    for options in [SimOptions::default(), cautious()] {
         assert_survived(elections_with_slow(1, options, slow));
     }
 }
@@ -253,7 +257,7 @@ fn two_voters_who_hear_of_elections_late_hold_nobody_up() {
 #[test]
 fn two_voters_whose_votes_come_late_hold_nobody_up_either() {
     let slow = |message: &Message| gives_a_vote(message) && set("45").contains(message.from);
-    for options in [Options::default(), cautious()] {
+    for options in [SimOptions::default(), cautious()] {
         assert_survived(elections_with_slow(2, options, slow));
     }
 }
@@ -261,17 +265,17 @@ fn two_voters_whose_votes_come_late_hold_nobody_up_either() {
 #[test]
 fn votes_that_come_after_their_election_elect_nobody() {
     let led = |run: &Run| run.checker().leaders().filter(|(term, _)| *term > Term(0)).count();
-    let run_with = |options: Options, off: &[Rule]| {
+    let run_with = |options: SimOptions, off: &[Rule]| {
         let mut run = run_of(&without(&Setup { options, ..Setup::new(5, 3) }, off));
-        wait_with_slow(&mut run, 10_000, &mut Dice::new(3), gives_a_vote);
+        wait_with_slow(&mut run, 10_000, &mut TestRng::new(3), gives_a_vote);
         run
     };
-    for options in [Options::default(), cautious()] {
+    for options in [SimOptions::default(), cautious()] {
         let mut run = run_with(options, &[]);
         assert_eq!(led(&run), 0);
-        comes_together(&mut run);
+        assert_converges(&mut run);
     }
-    let run = run_with(Options::default(), &[Rule::DropStaleReplies]);
+    let run = run_with(SimOptions::default(), &[Rule::DropStaleReplies]);
     assert!(led(&run) > 0, "they would, if they were counted");
 }
 
@@ -280,10 +284,11 @@ fn votes_that_come_after_their_election_elect_nobody() {
 #[test]
 fn leaders_and_others_are_partitioned_off_and_everything_that_was_done_is_there_in_the_end() {
     for (seed, snapshot_every) in [(1, 0), (2, 7), (3, 20)] {
-        let options = Options { snapshot_every, snapshot_chunk: 30, workload_every_us: 50_000, ..cautious() };
+        let options =
+            SimOptions { snapshot_every, snapshot_chunk: 30, workload_every_us: 50_000, ..cautious() };
         let mut run = cluster_with(5, seed, options);
         let all = ServerSet::first(5);
-        let mut dice = Dice::new(seed);
+        let mut dice = TestRng::new(seed);
         await_leader(&mut run, all);
         for round in 0..12 {
             for n in 0..5 {
@@ -302,16 +307,16 @@ fn leaders_and_others_are_partitioned_off_and_everything_that_was_done_is_there_
             wait(&mut run, 1500);
         }
         connect_all(&mut run);
-        hear_out(&mut run);
-        comes_together(&mut run);
+        await_client(&mut run);
+        assert_converges(&mut run);
         assert!(assert_words(&run) >= 50);
     }
 }
 
 // Members that come and go, while clients are served.
 
-fn busy() -> Options {
-    Options { workload_every_us: 20_000, catch_up_rounds: 5, snapshot_every: 25, ..cautious() }
+fn busy() -> SimOptions {
+    SimOptions { workload_every_us: 20_000, catch_up_rounds: 5, snapshot_every: 25, ..cautious() }
 }
 
 #[test]
@@ -321,14 +326,14 @@ fn three_become_five_under_load() {
     wait(&mut run, 2000);
     for (n, voters) in [(4, "1234"), (5, "12345")] {
         boot(&mut run, n);
-        insist(&mut run, Change::Add(s(n)), voters, "");
+        reconfigure_with_retries(&mut run, ConfigChange::Add(s(n)), voters, "");
     }
     wait(&mut run, 2000);
     // Now two may go.
     crash(&mut run, 1);
     crash(&mut run, 2);
     agree(&mut run, 3);
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
@@ -340,14 +345,14 @@ fn three_become_five_and_three_again_under_load() {
         boot(&mut run, 4);
         boot(&mut run, 5);
         if joint {
-            let to = |voters| Change::Joint { voters: set(voters), learners: set(""), manual: false };
-            insist(&mut run, to("12345"), "12345", "");
-            insist(&mut run, to("145"), "145", "");
+            let to = |voters| ConfigChange::Joint { voters: set(voters), learners: set(""), manual: false };
+            reconfigure_with_retries(&mut run, to("12345"), "12345", "");
+            reconfigure_with_retries(&mut run, to("145"), "145", "");
         } else {
-            insist(&mut run, Change::Add(s(4)), "1234", "");
-            insist(&mut run, Change::Add(s(5)), "12345", "");
-            insist(&mut run, Change::Remove(s(2)), "1345", "");
-            insist(&mut run, Change::Remove(s(3)), "145", "");
+            reconfigure_with_retries(&mut run, ConfigChange::Add(s(4)), "1234", "");
+            reconfigure_with_retries(&mut run, ConfigChange::Add(s(5)), "12345", "");
+            reconfigure_with_retries(&mut run, ConfigChange::Remove(s(2)), "1345", "");
+            reconfigure_with_retries(&mut run, ConfigChange::Remove(s(3)), "145", "");
         }
         // Shutting down the removed servers has no effect.
         crash(&mut run, 2);
@@ -371,7 +376,7 @@ fn leaders_remove_themselves_one_after_the_other() {
         wait(&mut run, 500);
         voters = voters.minus(only(leader));
         let text: String = voters.iter().map(|id| id.number().to_string()).collect();
-        insist(&mut run, Change::Remove(leader), &text, "");
+        reconfigure_with_retries(&mut run, ConfigChange::Remove(leader), &text, "");
         agree(&mut run, voters.iter().count());
     }
     assert_eq!(broken(&run), []);
@@ -379,13 +384,13 @@ fn leaders_remove_themselves_one_after_the_other() {
 
 #[test]
 fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_is_back() {
-    for options in [busy(), Options { pre_vote: false, ..busy() }] {
+    for options in [busy(), SimOptions { pre_vote: false, ..busy() }] {
         let mut run = cluster_with(5, 4, options);
         elect(&mut run, 1);
         wait(&mut run, 1000);
         cut_off(&mut run, set("5"));
         wait(&mut run, 1000);
-        insist(&mut run, Change::Remove(s(5)), "1234", "");
+        reconfigure_with_retries(&mut run, ConfigChange::Remove(s(5)), "1234", "");
         let elected = term(&run, 1);
         connect_all(&mut run);
         wait(&mut run, 5000);
@@ -399,8 +404,8 @@ fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_i
 /// crashes, partitions, transfers and snapshots. After healing, the final members must have a leader and
 /// equal states.
 fn members_in_a_storm(seed: u64) {
-    let mut dice = Dice::new(seed);
-    let options = Options {
+    let mut dice = TestRng::new(seed);
+    let options = SimOptions {
         lease: dice.one_in(3),
         window: dice.pick(&[0, 1, 3, 16]),
         max_entries: dice.pick(&[1, 4, 64]),
@@ -416,11 +421,11 @@ fn members_in_a_storm(seed: u64) {
         let voters: ServerSet = ServerSet::first(6).iter().filter(|_| dice.one_in(2)).collect();
         let learners: ServerSet = ServerSet::first(6).iter().filter(|_| dice.one_in(5)).collect();
         let change = match dice.below(6) {
-            0 => Change::Add(one),
-            1 => Change::Learner(one),
-            2 => Change::Remove(one),
-            3 => Change::Leave,
-            _ => Change::Joint { voters, learners: learners.minus(voters), manual: dice.one_in(3) },
+            0 => ConfigChange::Add(one),
+            1 => ConfigChange::Learner(one),
+            2 => ConfigChange::Remove(one),
+            3 => ConfigChange::Leave,
+            _ => ConfigChange::Joint { voters, learners: learners.minus(voters), manual: dice.one_in(3) },
         };
         // Many random changes are invalid at that moment, and are refused.
         let _ = run.act(Action::Change { change, at: None });
@@ -438,17 +443,22 @@ fn members_in_a_storm(seed: u64) {
     connect_all(&mut run);
     restart_all(&mut run);
     wait(&mut run, 5000);
-    assert!(leader(&run).is_some(), "seed {seed}: nobody leads\n{}", story(&run));
+    assert!(leader(&run).is_some(), "seed {seed}: nobody leads\n{}", recent_events(&run));
     // Leave the joint configuration, if any, and commit one more command.
-    let _ = run.act(Action::Change { change: Change::Leave, at: None });
+    let _ = run.act(Action::Change { change: ConfigChange::Leave, at: None });
     wait(&mut run, 3000);
-    let leads = leader(&run).unwrap_or_else(|| panic!("seed {seed}: nobody leads\n{}", story(&run)));
+    let leads = leader(&run).unwrap_or_else(|| panic!("seed {seed}: nobody leads\n{}", recent_events(&run)));
     act(&mut run, Action::Propose { server: leads, op: put("x", "the end") });
     wait(&mut run, 3000);
     let configuration = *server(&run, leads.number()).node.configuration();
     for id in configuration.members().iter() {
         let x = server(&run, id.number()).store.get("x").map(str::to_string);
-        assert_eq!(x.as_deref(), Some("the end"), "seed {seed}, {id} of {configuration}\n{}", story(&run));
+        assert_eq!(
+            x.as_deref(),
+            Some("the end"),
+            "seed {seed}, {id} of {configuration}\n{}",
+            recent_events(&run)
+        );
     }
     assert_eq!(broken(&run), [], "seed {seed}");
 }

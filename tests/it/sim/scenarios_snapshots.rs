@@ -2,23 +2,23 @@
 //! and installed.
 
 use crate::common;
-use crate::common::lab;
+use crate::common::cluster_scenarios;
 
+use cluster_scenarios::*;
 use common::*;
-use lab::*;
-use wavetank::kv::{Op, Output};
-use wavetank::raft::{Body, Message, ServerSet, TimerRange};
-use wavetank::sim::{Action, Content, Link, Options, Outcome, Setup, What};
+use wavetank::kv::{KvOutput, Op};
+use wavetank::raft::{Message, MessageBody, ServerSet, TimerRange};
+use wavetank::sim::{Action, EventKind, LinkOptions, PacketContent, RequestOutcome, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 /// How many applied entries make a snapshot.
 const EVERY: u64 = 10;
 
-fn options() -> Options {
-    Options { snapshot_every: EVERY as u32, noop: true, ..Options::default() }
+fn options() -> SimOptions {
+    SimOptions { snapshot_every: EVERY as u32, noop: true, ..SimOptions::default() }
 }
 
-fn cluster_with(servers: u8, seed: u64, options: Options) -> Run {
+fn cluster_with(servers: u8, seed: u64, options: SimOptions) -> Run {
     let mut run = run_of(&Setup { options, ..Setup::new(servers, seed) });
     run.keep_events(1_000_000);
     run
@@ -31,9 +31,10 @@ fn length(run: &Run, n: u8) -> u64 {
 
 /// How many snapshots were installed so far.
 fn installed(run: &Run) -> usize {
-    let last_piece = |message: &Message| matches!(message.body, Body::InstallSnapshot { done: true, .. });
+    let last_piece =
+        |message: &Message| matches!(message.body, MessageBody::InstallSnapshot { done: true, .. });
     count(run, |what| match what {
-        What::Delivered { content: Content::Raft(message), .. } => last_piece(message),
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => last_piece(message),
         _ => false,
     })
 }
@@ -49,12 +50,12 @@ fn logs_stay_short_however_much_is_agreed_on() {
     }
     assert!((1..=3).all(|n| server(&run, n).node.log().base_index().0 >= 90));
     assert_eq!(installed(&run), 0, "nobody lacks anything");
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 /// The faults that repeatedly hit one of three servers while the others continue.
 #[derive(Clone, Copy)]
-struct Trouble {
+struct SnapshotFaults {
     cut_off: bool,
     crash: bool,
     bad_links: bool,
@@ -62,12 +63,13 @@ struct Trouble {
     chunk: u32,
 }
 
-fn snapshots_under(trouble: Trouble, seed: u64) {
-    let Trouble { cut_off: cuts, crash: crashes, bad_links, chunk } = trouble;
-    let mut options = Options { snapshot_chunk: chunk, ..options() };
+fn snapshots_under(trouble: SnapshotFaults, seed: u64) {
+    let SnapshotFaults { cut_off: cuts, crash: crashes, bad_links, chunk } = trouble;
+    let mut options = SimOptions { snapshot_chunk: chunk, ..options() };
     if bad_links {
         let latency = TimerRange { min_us: 0, max_us: 27_000 };
-        options.link = Link { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..Link::default() };
+        options.link =
+            LinkOptions { latency, loss_ppm: 100_000, duplicate_ppm: 50_000, ..LinkOptions::default() };
     }
     let mut run = cluster_with(3, seed, options);
     let all = ServerSet::first(3);
@@ -91,36 +93,36 @@ fn snapshots_under(trouble: Trouble, seed: u64) {
         agree(&mut run, 3);
         assert!(commit(&run, victim.number()) > behind);
         // What is not applied yet can't be in a snapshot.
-        assert!((1..=3).all(|n| length(&run, n) <= 2 * EVERY), "{}", story(&run));
+        assert!((1..=3).all(|n| length(&run, n) <= 2 * EVERY), "{}", recent_events(&run));
     }
     assert!(installed(&run) >= 10, "{} were installed", installed(&run));
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
-const CALM: Trouble = Trouble { cut_off: false, crash: false, bad_links: false, chunk: 0 };
+const CALM: SnapshotFaults = SnapshotFaults { cut_off: false, crash: false, bad_links: false, chunk: 0 };
 
 #[test]
 fn who_was_cut_off_is_sent_a_snapshot() {
-    snapshots_under(Trouble { cut_off: true, ..CALM }, 2);
-    snapshots_under(Trouble { cut_off: true, chunk: 7, ..CALM }, 2);
+    snapshots_under(SnapshotFaults { cut_off: true, ..CALM }, 2);
+    snapshots_under(SnapshotFaults { cut_off: true, chunk: 7, ..CALM }, 2);
 }
 
 #[test]
 fn who_was_cut_off_is_sent_a_snapshot_over_bad_links_too() {
-    snapshots_under(Trouble { cut_off: true, bad_links: true, ..CALM }, 3);
-    snapshots_under(Trouble { cut_off: true, bad_links: true, chunk: 20, ..CALM }, 3);
+    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, ..CALM }, 3);
+    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, chunk: 20, ..CALM }, 3);
 }
 
 #[test]
 fn who_was_down_is_sent_a_snapshot() {
-    snapshots_under(Trouble { crash: true, ..CALM }, 4);
-    snapshots_under(Trouble { crash: true, chunk: 7, ..CALM }, 4);
+    snapshots_under(SnapshotFaults { crash: true, ..CALM }, 4);
+    snapshots_under(SnapshotFaults { crash: true, chunk: 7, ..CALM }, 4);
 }
 
 #[test]
 fn who_was_down_is_sent_a_snapshot_over_bad_links_too() {
-    snapshots_under(Trouble { crash: true, bad_links: true, ..CALM }, 5);
-    snapshots_under(Trouble { crash: true, bad_links: true, chunk: 20, ..CALM }, 5);
+    snapshots_under(SnapshotFaults { crash: true, bad_links: true, ..CALM }, 5);
+    snapshots_under(SnapshotFaults { crash: true, bad_links: true, chunk: 20, ..CALM }, 5);
 }
 
 #[test]
@@ -136,13 +138,13 @@ fn everyone_crashes_and_the_snapshots_are_still_there() {
         agree(&mut run, 3);
         assert!(run.checker().committed() > committed, "nothing is agreed on a second time");
     }
-    comes_together(&mut run);
+    assert_converges(&mut run);
 }
 
 #[test]
 fn a_server_that_has_come_up_from_a_snapshot_keeps_it_until_it_has_another() {
     let mut run = cluster_with(3, 7, options());
-    assert_eq!(ask(&mut run, put("first", "kept")), Outcome::Done(Output::Done));
+    assert_eq!(ask(&mut run, put("first", "kept")), RequestOutcome::Done(KvOutput::Done));
     for _ in 0..EVERY {
         agree(&mut run, 3);
     }
@@ -160,14 +162,14 @@ fn a_server_that_has_come_up_from_a_snapshot_keeps_it_until_it_has_another() {
         agree(&mut run, 3);
     }
     let read = ask(&mut run, Op::Get { key: "first".into() });
-    assert_eq!(read, Outcome::Done(Output::Value(Some("kept".into()))));
-    comes_together(&mut run);
+    assert_eq!(read, RequestOutcome::Done(KvOutput::Value(Some("kept".into()))));
+    assert_converges(&mut run);
 }
 
 #[test]
 fn a_follower_that_slept_through_a_snapshot_or_two_comes_back_to_the_log() {
     for window in [0, 4] {
-        let mut run = cluster_with(3, 8, Options { window, ..options() });
+        let mut run = cluster_with(3, 8, SimOptions { window, ..options() });
         agree(&mut run, 3);
         let leader = await_leader(&mut run, ServerSet::first(3));
         let sleeper = list(ServerSet::first(3).minus(only(leader)))[0];
@@ -184,14 +186,14 @@ fn a_follower_that_slept_through_a_snapshot_or_two_comes_back_to_the_log() {
             agree(&mut run, 3);
         }
         assert_eq!(installed(&run), since, "and then entries do");
-        comes_together(&mut run);
+        assert_converges(&mut run);
     }
 }
 
 #[test]
 fn snapshots_by_hand_at_any_moment_harm_nobody() {
-    let mut run = cluster_with(3, 9, Options { snapshot_chunk: 10, ..Options::default() });
-    let mut dice = Dice::new(9);
+    let mut run = cluster_with(3, 9, SimOptions { snapshot_chunk: 10, ..SimOptions::default() });
+    let mut dice = TestRng::new(9);
     let all = ServerSet::first(3);
     for round in 0..100 {
         append_word(&mut run, &round.to_string());
@@ -209,8 +211,8 @@ fn snapshots_by_hand_at_any_moment_harm_nobody() {
     }
     connect_all(&mut run);
     restart_all(&mut run);
-    hear_out(&mut run);
-    comes_together(&mut run);
+    await_client(&mut run);
+    assert_converges(&mut run);
     assert!(installed(&run) > 3, "{} were installed", installed(&run));
     assert!(assert_words(&run) > 80);
 }

@@ -5,22 +5,24 @@ use crate::common;
 use common::{act, cluster, s, set, state};
 use std::sync::Arc;
 use wavetank::check::Property;
-use wavetank::explain::{Scene, sentence};
+use wavetank::explain::{TraceContext, sentence};
 use wavetank::kv::Op;
 use wavetank::raft::{ReadMode, Rule, Rules, ServerId};
-use wavetank::sim::{Action, Event, EventId, Fault, LinkPreset, Options, Setup, What, Workload};
-use wavetank::timeline::{Actor, Recording, Run, Target, Timeline};
+use wavetank::sim::{
+    Action, Event, EventId, EventKind, LinkPreset, ScheduledFault, Setup, SimOptions, Workload,
+};
+use wavetank::timeline::{Recording, Run, RunDriver, SeekTarget, Timeline};
 
 const S: u64 = 1_000_000;
 
-fn every(fault: Fault, every_us: u64, for_us: Option<u64>) -> Action {
+fn every(fault: ScheduledFault, every_us: u64, for_us: Option<u64>) -> Action {
     Action::Schedule { fault, every_us, for_us }
 }
 
 /// Returns the time and description of each scheduled action since an event. `!` marks a refused one.
 fn done(run: &Run, since: EventId) -> Vec<(u64, String)> {
     let told = |event: &Arc<Event>| match &event.what {
-        What::Acted { action, refused } if event.is_scheduled() => {
+        EventKind::Acted { action, refused } if event.is_scheduled() => {
             let mark = if refused.is_some() { "!" } else { "" };
             Some((event.at_us, format!("{}{mark}", serde_json::to_value(action).unwrap())))
         }
@@ -37,7 +39,7 @@ fn times(run: &Run, since: EventId) -> Vec<u64> {
 fn a_random_server_crashes_every_five_seconds_and_comes_back_after_one() {
     let mut run = cluster(5, 7);
     run.run_until(S);
-    let id = act(&mut run, every(Fault::Crash, 5 * S, Some(S)));
+    let id = act(&mut run, every(ScheduledFault::Crash, 5 * S, Some(S)));
     run.run_until(5_999_999);
     assert_eq!(times(&run, id), [] as [u64; 0]);
     run.run_until(22 * S);
@@ -59,7 +61,7 @@ fn a_random_server_crashes_every_five_seconds_and_comes_back_after_one() {
 #[test]
 fn what_a_schedule_does_is_caused_by_its_action_and_stands_in_no_recording() {
     let mut run = cluster(5, 7);
-    let id = act(&mut run, every(Fault::Pause, S, Some(300_000)));
+    let id = act(&mut run, every(ScheduledFault::Pause, S, Some(300_000)));
     run.run_until(5 * S);
     assert_eq!(run.recording().actions.len(), 1);
     let scheduled: Vec<_> = run.events().iter().filter(|event| event.is_scheduled()).collect();
@@ -70,7 +72,7 @@ fn what_a_schedule_does_is_caused_by_its_action_and_stands_in_no_recording() {
             assert_eq!(end.causes, [Some(pair[0].id), None], "the pause is the cause of its end");
         }
     }
-    let by_hand = run.events().iter().filter(|event| matches!(event.what, What::Acted { .. }));
+    let by_hand = run.events().iter().filter(|event| matches!(event.what, EventKind::Acted { .. }));
     assert_eq!(by_hand.filter(|event| !event.is_scheduled()).count(), 1);
 }
 
@@ -78,10 +80,10 @@ fn what_a_schedule_does_is_caused_by_its_action_and_stands_in_no_recording() {
 fn every_fault_happens_and_ends() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1 / S4 1 / S5 1");
     run.run_until(S);
-    let faults = Fault::PLAIN.into_iter().chain([Fault::Links(LinkPreset::Bridge)]);
+    let faults = ScheduledFault::PLAIN.into_iter().chain([ScheduledFault::Links(LinkPreset::Bridge)]);
     for fault in faults {
         // A stall ends without an action.
-        let ends = fault.ends() && fault != Fault::StallDisk;
+        let ends = fault.ends() && fault != ScheduledFault::StallDisk;
         let length = fault.ends().then_some(S);
         let id = act(&mut run, every(fault, 2 * S, length));
         let end_us = run.world().now_us() + 5 * S;
@@ -91,8 +93,8 @@ fn every_fault_happens_and_ends() {
         assert_eq!(did.len(), if ends { 4 } else { 2 }, "{fault}: {did:?}");
         assert!(did.iter().all(|(_, what)| !what.ends_with('!')), "{fault}: {did:?}");
         let begins = match fault {
-            Fault::Links(_) => "linkPreset",
-            Fault::CrashLeader => "crash",
+            ScheduledFault::Links(_) => "linkPreset",
+            ScheduledFault::CrashLeader => "crash",
             fault => fault.name(),
         };
         assert!(did[0].1.contains(&format!("\"{begins}\"")), "{fault}: {did:?}");
@@ -106,11 +108,11 @@ fn every_fault_happens_and_ends() {
 #[test]
 fn a_random_partition_has_a_majority_on_one_side_and_changes() {
     let mut run = cluster(5, 3);
-    let id = act(&mut run, every(Fault::Partition, S, None));
+    let id = act(&mut run, every(ScheduledFault::Partition, S, None));
     run.run_until(20 * S);
     let mut groups = std::collections::BTreeSet::new();
     for event in run.events().iter().filter(|event| event.id >= id && event.is_scheduled()) {
-        let What::Acted { action: Action::Partition { groups: two }, .. } = &event.what else {
+        let EventKind::Acted { action: Action::Partition { groups: two }, .. } = &event.what else {
             panic!("{event:?}")
         };
         assert_eq!([two[0].len(), two[1].len()], [2, 3]);
@@ -123,9 +125,9 @@ fn a_random_partition_has_a_majority_on_one_side_and_changes() {
 #[test]
 fn what_was_ended_by_hand_is_not_ended_again() {
     let mut run = cluster(3, 1);
-    let id = act(&mut run, every(Fault::Crash, S, Some(5 * S)));
+    let id = act(&mut run, every(ScheduledFault::Crash, S, Some(5 * S)));
     run.run_until(S);
-    act(&mut run, every(Fault::Crash, 0, None));
+    act(&mut run, every(ScheduledFault::Crash, 0, None));
     let [ending] = run.world().schedules().endings() else { panic!("one server is to come back") };
     let restart = ending.action.clone();
     act(&mut run, restart);
@@ -137,7 +139,7 @@ fn what_was_ended_by_hand_is_not_ended_again() {
 #[test]
 fn of_two_partitions_the_later_one_lasts_as_long_as_it_was_to() {
     let mut run = cluster(5, 1);
-    let id = act(&mut run, every(Fault::Partition, 2 * S, Some(3 * S)));
+    let id = act(&mut run, every(ScheduledFault::Partition, 2 * S, Some(3 * S)));
     run.run_until(4 * S);
     act(&mut run, Action::Calm);
     run.run_until(20 * S);
@@ -153,13 +155,19 @@ fn a_schedule_that_finds_nothing_to_do_says_so() {
         act(&mut run, Action::Crash { server: s(n) });
     }
     let mut sentences = Vec::new();
-    for fault in [Fault::Crash, Fault::CrashLeader, Fault::Pause, Fault::Cut, Fault::Transfer] {
+    for fault in [
+        ScheduledFault::Crash,
+        ScheduledFault::CrashLeader,
+        ScheduledFault::Pause,
+        ScheduledFault::Cut,
+        ScheduledFault::Transfer,
+    ] {
         act(&mut run, every(fault, S, None));
         let now_us = run.world().now_us();
         run.run_until(now_us + S);
         act(&mut run, Action::Calm);
         let event = run.events().iter().rev().find(|event| event.is_scheduled()).unwrap();
-        sentences.push(sentence(event, Scene::of(&run)).to_string());
+        sentences.push(sentence(event, TraceContext::of(&run)).to_string());
     }
     assert_eq!(
         sentences,
@@ -178,23 +186,23 @@ fn each_thing_that_is_set_and_done_is_said_in_words() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1");
     let mut say = |action: Action| {
         let id = act(&mut run, action);
-        sentence(run.event(id).unwrap(), Scene::of(&run)).to_string()
+        sentence(run.event(id).unwrap(), TraceContext::of(&run)).to_string()
     };
     assert_eq!(
-        say(every(Fault::Crash, 5 * S, Some(S))),
+        say(every(ScheduledFault::Crash, 5 * S, Some(S))),
         "From now on, a random server crashes every 5 s, for 1 s each time."
     );
     assert_eq!(
-        say(every(Fault::Links(LinkPreset::OneWay), 250_000, None)),
+        say(every(ScheduledFault::Links(LinkPreset::OneWay), 250_000, None)),
         "From now on, links are cut in the pattern ‘one way’ every 250 ms."
     );
     assert_eq!(
-        say(every(Fault::Crash, 0, None)),
+        say(every(ScheduledFault::Crash, 0, None)),
         "The schedule ‘crash’ ends. Faults already in progress last as long as planned."
     );
     run.run_until(260_000);
     let event = run.events().iter().find(|event| event.is_scheduled()).unwrap();
-    let told = sentence(event, Scene::of(&run)).to_string();
+    let told = sentence(event, TraceContext::of(&run)).to_string();
     assert!(told.starts_with("A schedule cuts links in the pattern ‘one way’"), "{told}");
 }
 
@@ -202,35 +210,38 @@ fn each_thing_that_is_set_and_done_is_said_in_words() {
 fn what_makes_no_schedule_is_refused_with_a_sentence() {
     let mut run = cluster(3, 1);
     let table = [
-        (every(Fault::Crash, 0, None), "no schedule for ‘crash’ is active"),
-        (every(Fault::Crash, 999, None), "between 1 ms and 600 s"),
-        (every(Fault::Crash, 600_000_001, None), "between 1 ms and 600 s"),
-        (every(Fault::Crash, S, Some(0)), "duration must be between 1 µs and 600 s"),
-        (every(Fault::Crash, S, Some(u64::MAX)), "duration must be between 1 µs and 600 s"),
-        (every(Fault::StallDisk, S, None), "give a duration"),
-        (every(Fault::Transfer, S, Some(S)), "leave out the duration"),
+        (every(ScheduledFault::Crash, 0, None), "no schedule for ‘crash’ is active"),
+        (every(ScheduledFault::Crash, 999, None), "between 1 ms and 600 s"),
+        (every(ScheduledFault::Crash, 600_000_001, None), "between 1 ms and 600 s"),
+        (every(ScheduledFault::Crash, S, Some(0)), "duration must be between 1 µs and 600 s"),
+        (every(ScheduledFault::Crash, S, Some(u64::MAX)), "duration must be between 1 µs and 600 s"),
+        (every(ScheduledFault::StallDisk, S, None), "give a duration"),
+        (every(ScheduledFault::Transfer, S, Some(S)), "leave out the duration"),
         (Action::Calm, "that is already the case"),
     ];
     for (action, words) in table {
         let why = run.act(action.clone()).unwrap_err().to_string();
         assert!(why.contains(words), "{action:?}: {why}");
     }
-    act(&mut run, every(Fault::Crash, S, None));
-    assert_eq!(run.act(every(Fault::Crash, S, None)).unwrap_err().to_string(), "that is already the case");
-    act(&mut run, every(Fault::Crash, S, Some(S)));
+    act(&mut run, every(ScheduledFault::Crash, S, None));
+    assert_eq!(
+        run.act(every(ScheduledFault::Crash, S, None)).unwrap_err().to_string(),
+        "that is already the case"
+    );
+    act(&mut run, every(ScheduledFault::Crash, S, Some(S)));
     assert_eq!(run.world().schedules().running().len(), 1);
 
-    let paper = Setup { options: Options::paper(), ..Setup::new(3, 1) };
+    let paper = Setup { options: SimOptions::paper(), ..Setup::new(3, 1) };
     let mut run = Run::new(&paper).unwrap();
-    act(&mut run, every(Fault::Crash, S, None));
-    let why = run.act(every(Fault::Transfer, S, None)).unwrap_err().to_string();
+    act(&mut run, every(ScheduledFault::Crash, S, None));
+    let why = run.act(every(ScheduledFault::Transfer, S, None)).unwrap_err().to_string();
     assert!(why.contains("restricted to Figure 2"), "{why}");
 }
 
 #[test]
 fn in_manual_mode_no_schedule_does_anything() {
     let mut run = cluster(3, 1);
-    let id = act(&mut run, every(Fault::Crash, S, None));
+    let id = act(&mut run, every(ScheduledFault::Crash, S, None));
     act(&mut run, Action::Manual { on: true });
     run.run_until(10 * S);
     assert_eq!(times(&run, id), [] as [u64; 0]);
@@ -241,13 +252,13 @@ fn in_manual_mode_no_schedule_does_anything() {
 fn busy(seed: u64) -> Run {
     let mut run = cluster(5, seed);
     run.run_until(S);
-    act(&mut run, every(Fault::Crash, 1_700_000, Some(900_000)));
-    act(&mut run, every(Fault::Pause, 2_300_000, Some(400_000)));
-    act(&mut run, every(Fault::Partition, 3_100_000, Some(S)));
-    act(&mut run, every(Fault::Cut, 700_000, Some(350_000)));
-    act(&mut run, every(Fault::Transfer, 4_100_000, None));
-    act(&mut run, every(Fault::StallDisk, 2_900_000, Some(200_000)));
-    act(&mut run, every(Fault::Links(LinkPreset::QuorumLoss), 5_300_000, Some(S)));
+    act(&mut run, every(ScheduledFault::Crash, 1_700_000, Some(900_000)));
+    act(&mut run, every(ScheduledFault::Pause, 2_300_000, Some(400_000)));
+    act(&mut run, every(ScheduledFault::Partition, 3_100_000, Some(S)));
+    act(&mut run, every(ScheduledFault::Cut, 700_000, Some(350_000)));
+    act(&mut run, every(ScheduledFault::Transfer, 4_100_000, None));
+    act(&mut run, every(ScheduledFault::StallDisk, 2_900_000, Some(200_000)));
+    act(&mut run, every(ScheduledFault::Links(LinkPreset::QuorumLoss), 5_300_000, Some(S)));
     run.run_until(8 * S);
     let _ = run.act(Action::Heal);
     // At the instant of a tick, after it.
@@ -284,23 +295,23 @@ fn a_run_that_is_taken_up_in_the_middle_of_a_schedule_is_the_same_run() {
     let mut digests = vec![straight.run().digest()];
     let total = run.world().events();
     while (digests.len() as u64) <= total {
-        straight.seek(Target::Events(digests.len() as u64), u64::MAX);
+        straight.seek(SeekTarget::Events(digests.len() as u64), u64::MAX);
         let events = straight.run().world().events() as usize;
         digests.resize(events + 1, straight.run().digest());
     }
     let mut timeline = Timeline::of(&recording).unwrap();
-    while !timeline.seek(Target::End, u64::MAX) {}
+    while !timeline.seek(SeekTarget::End, u64::MAX) {}
     assert_eq!(timeline.run().digest(), run.digest());
     let mut checked = 0;
     for nth in (1..40).rev() {
         let events = total * nth / 40;
-        timeline.seek(Target::Events(events), u64::MAX);
+        timeline.seek(SeekTarget::Events(events), u64::MAX);
         let there = timeline.run().world().events();
         assert_eq!(timeline.run().digest(), digests[there as usize], "after {there} events");
         checked += usize::from(!timeline.run().world().schedules().running().is_empty());
     }
     assert!(checked > 20, "{checked}");
-    timeline.seek(Target::End, u64::MAX);
+    timeline.seek(SeekTarget::End, u64::MAX);
     assert_eq!(timeline.run().digest(), run.digest());
     assert_eq!(timeline.run().world().schedules(), run.world().schedules());
 }
@@ -317,8 +328,9 @@ fn a_message_that_is_dropped_changes_no_draw_of_a_schedule() {
             act(&mut run, Action::Drop { message });
         }
         run.run_until(2 * S);
-        let (id, events) = (act(&mut run, every(Fault::Crash, 5 * S, Some(S))), run.world().events());
-        act(&mut run, every(Fault::Partition, 7 * S, Some(S)));
+        let (id, events) =
+            (act(&mut run, every(ScheduledFault::Crash, 5 * S, Some(S))), run.world().events());
+        act(&mut run, every(ScheduledFault::Partition, 7 * S, Some(S)));
         run.run_until(60 * S);
         (done(&run, id), events)
     };
@@ -330,12 +342,12 @@ fn a_message_that_is_dropped_changes_no_draw_of_a_schedule() {
 #[test]
 fn a_schedule_that_is_set_anew_goes_on_with_its_draws() {
     let mut run = cluster(9, 5);
-    let id = act(&mut run, every(Fault::Crash, S, Some(100_000)));
+    let id = act(&mut run, every(ScheduledFault::Crash, S, Some(100_000)));
     run.run_until(3 * S + 500_000);
-    act(&mut run, every(Fault::Crash, 2 * S, Some(100_000)));
+    act(&mut run, every(ScheduledFault::Crash, 2 * S, Some(100_000)));
     run.run_until(30 * S);
     let mut straight = cluster(9, 5);
-    let other = act(&mut straight, every(Fault::Crash, S, Some(100_000)));
+    let other = act(&mut straight, every(ScheduledFault::Crash, S, Some(100_000)));
     straight.run_until(30 * S);
     let what = |run: &Run, id| done(run, id).into_iter().map(|(_, what)| what).collect::<Vec<_>>();
     let (now, before) = (what(&run, id), what(&straight, other));
@@ -348,7 +360,7 @@ fn undo_goes_back_before_what_somebody_did_and_not_before_a_scheduled_fault() {
     let mut timeline = Timeline::of(&cluster(3, 1).recording()).unwrap();
     timeline.run_until(S);
     let before = timeline.run().world().events();
-    timeline.act(every(Fault::Pause, S, Some(S / 2))).unwrap();
+    timeline.act(every(ScheduledFault::Pause, S, Some(S / 2))).unwrap();
     timeline.run_until(5 * S);
     assert_eq!(timeline.before_last_action(), Some(before));
 }
@@ -357,10 +369,10 @@ fn undo_goes_back_before_what_somebody_did_and_not_before_a_scheduled_fault() {
 fn a_leader_that_crashes_again_and_again_is_always_another_one() {
     let mut run = cluster(5, 9);
     run.run_until(2 * S);
-    let id = act(&mut run, every(Fault::CrashLeader, 3 * S, Some(2_500_000)));
+    let id = act(&mut run, every(ScheduledFault::CrashLeader, 3 * S, Some(2_500_000)));
     run.run_until(32 * S);
     let crashed = |event: &Arc<Event>| match event.what {
-        What::Acted { action: Action::Crash { server }, .. } => {
+        EventKind::Acted { action: Action::Crash { server }, .. } => {
             let led = event.change.as_ref().is_some_and(|change| change.before.leader == Some(server));
             assert!(led, "{server} did not lead");
             Some(server)
@@ -435,11 +447,11 @@ fn what_a_client_asks_depends_on_its_name_and_number_alone() {
 
 #[test]
 fn a_workload_takes_the_place_of_the_one_in_the_options_and_gives_it_back() {
-    let options = Options { workload_every_us: 100_000, ..Options::default() };
+    let options = SimOptions { workload_every_us: 100_000, ..SimOptions::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     let ticks = |run: &Run, from_us: u64| {
         let ticked = |event: &&Arc<Event>| {
-            event.at_us > from_us && matches!(event.what, What::Ticked { client } if client.0 == 2)
+            event.at_us > from_us && matches!(event.what, EventKind::Ticked { client } if client.0 == 2)
         };
         run.events().iter().filter(ticked).map(|event| event.at_us / 1000).collect::<Vec<_>>()
     };
@@ -486,8 +498,8 @@ fn workloads_and_schedules_replay_to_the_same_digest_and_nobody_sees_two_copies(
         let mut run = cluster(5, seed);
         run.run_until(S);
         act(&mut run, Action::Workload(load(4)));
-        act(&mut run, every(Fault::Crash, 1_300_000, Some(700_000)));
-        act(&mut run, every(Fault::Partition, 2_100_000, Some(900_000)));
+        act(&mut run, every(ScheduledFault::Crash, 1_300_000, Some(700_000)));
+        act(&mut run, every(ScheduledFault::Partition, 2_100_000, Some(900_000)));
         run.run_until(8 * S);
         act(&mut run, Action::Workload(Workload { mode: Some(ReadMode::ReadIndex), ..load(5) }));
         run.run_until(15 * S);
@@ -505,11 +517,11 @@ fn a_background_client_that_is_told_a_lie_is_noticed() {
     let mode = Some(ReadMode::ReadIndex);
     let workload = Workload { clients: 5, reads_ppm: 950_000, keys: 2, mode, ..Workload::default() };
     let lied_to = |seed| {
-        let options = Options { sessions: true, noop: true, ..Options::default() };
+        let options = SimOptions { sessions: true, noop: true, ..SimOptions::default() };
         let mut run = Run::new(&Setup { rules_off, options, ..Setup::new(5, seed) }).unwrap();
         run.run_until(S);
         act(&mut run, Action::Workload(workload));
-        act(&mut run, every(Fault::Links(LinkPreset::MinorityLeader), 4 * S, Some(3 * S)));
+        act(&mut run, every(ScheduledFault::Links(LinkPreset::MinorityLeader), 4 * S, Some(3 * S)));
         run.run_until(20 * S);
         run.violations().iter().any(|violation| violation.property == Property::Linearizability)
     };

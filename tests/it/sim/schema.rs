@@ -7,10 +7,10 @@
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use wavetank::raft::Rule;
-use wavetank::sim::{Action, Fault, LinkPreset, Setup};
+use wavetank::sim::{Action, LinkPreset, ScheduledFault, Setup};
 use wavetank::timeline::{
-    BranchData, Caption, DigestMark, Document, DocumentError, Opening, Recording, RecordingError, Stamp,
-    Stamped, Start,
+    BranchData, Caption, DigestMark, DocumentError, InitialPlayback, Recording, RecordingError, RunDocument,
+    RunTimestamp, StartState, TimedAction,
 };
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/schema.ndjson");
@@ -79,7 +79,7 @@ fn actions() -> Vec<Value> {
     ]);
     let presets = LinkPreset::ALL.map(|preset| json!({"linkPreset": {"preset": preset.name()}}));
     actions.extend(presets);
-    let faults = Fault::PLAIN.into_iter().chain([Fault::Links(LinkPreset::Ring)]);
+    let faults = ScheduledFault::PLAIN.into_iter().chain([ScheduledFault::Links(LinkPreset::Ring)]);
     actions.extend(faults.map(|fault| json!({"schedule": {"fault": fault, "everyUs": 5_000_000}})));
     actions.extend([
         json!({"schedule": {"fault": "crash", "everyUs": 5_000_000, "forUs": 1_000_000}}),
@@ -94,16 +94,17 @@ fn actions() -> Vec<Value> {
 
 /// Returns a document with all optional fields, and no option at its default.
 fn document() -> Value {
-    let when = Stamp { at_us: 500, k: 2 };
+    let when = RunTimestamp { at_us: 500, k: 2 };
     let action = Action::Heal;
-    let mut recording = Recording::new(Setup::new(3, u64::MAX), Start::State("S1:L1 1 / S2 1 / S3".into()));
+    let mut recording =
+        Recording::new(Setup::new(3, u64::MAX), StartState::State("S1:L1 1 / S2 1 / S3".into()));
     recording.setup.rules_off =
         Rule::ALL[..3].iter().fold(recording.setup.rules_off, |off, &rule| off.set(rule, false));
-    recording.actions = vec![Stamped { when, action }];
-    recording.end = Stamp { at_us: 7_200_000_000, k: 9 };
-    let mut document = Document::of(recording.clone());
+    recording.actions = vec![TimedAction { when, action }];
+    recording.end = RunTimestamp { at_us: 7_200_000_000, k: 9 };
+    let mut document = RunDocument::of(recording.clone());
     document.name = "Two of them".into();
-    document.open = Opening { events: Some(7), playing: true };
+    document.open = InitialPlayback { events: Some(7), playing: true };
     document.branches.push(BranchData {
         name: "Another".into(),
         parent: Some(0),
@@ -205,7 +206,7 @@ fn verdict(value: &Value) -> Option<bool> {
         RecordingError::Setup(why) => why.to_string().contains("reversed"),
         _ => false,
     };
-    match Document::from_text(&value.to_string()) {
+    match RunDocument::from_text(&value.to_string()) {
         Ok(_) => Some(true),
         Err(DocumentError::Recording(why) | DocumentError::Branch(_, why)) if beyond_schema(&why) => None,
         Err(DocumentError::Inconsistent(why)) if why.to_string().contains("counting from 0") => None,
@@ -239,7 +240,7 @@ fn cases() -> Vec<Value> {
         }
     }
     let base = document();
-    assert_eq!(verdict(&base), Some(true), "{:?}", Document::from_text(&base.to_string()));
+    assert_eq!(verdict(&base), Some(true), "{:?}", RunDocument::from_text(&base.to_string()));
     cases.push(json!({"valid": true, "base": base}));
     for one in changes(&base) {
         if let Some(valid) = verdict(&change(&base, &one)) {
@@ -285,10 +286,10 @@ fn every_action_operation_option_and_rule_is_in_the_list_and_in_the_schema() {
     };
     assert_eq!(of("action"), names::<Action>(json!({"mystery": {}})));
     assert_eq!(of("op"), names::<wavetank::kv::Op>(json!({"mystery": {}})));
-    assert_eq!(of("change"), names::<wavetank::raft::Change>(json!({"mystery": {}})));
+    assert_eq!(of("change"), names::<wavetank::raft::ConfigChange>(json!({"mystery": {}})));
     let fields: BTreeSet<String> =
         schema["$defs"]["options"]["properties"].as_object().unwrap().keys().cloned().collect();
-    assert_eq!(fields, names::<wavetank::sim::Options>(json!({"mystery": 1})));
+    assert_eq!(fields, names::<wavetank::sim::SimOptions>(json!({"mystery": 1})));
     let rules: Vec<&str> =
         schema["$defs"]["rule"]["enum"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
     let all: Vec<&str> = Rule::ALL.iter().map(|rule| rule.name()).collect();

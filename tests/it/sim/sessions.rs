@@ -5,9 +5,9 @@
 use crate::common;
 
 use common::*;
-use wavetank::kv::{Op, Output};
-use wavetank::raft::{Change, ServerSet, TimerRange};
-use wavetank::sim::{Action, Answer, Content, Endpoint, Outcome, Setup, What};
+use wavetank::kv::{KvOutput, Op};
+use wavetank::raft::{ConfigChange, ServerSet, TimerRange};
+use wavetank::sim::{Action, ClientReply, Endpoint, EventKind, PacketContent, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 fn setup(sessions: bool) -> Setup {
@@ -21,8 +21,8 @@ fn increment() -> Op {
     Op::Increment { key: "n".into() }
 }
 
-fn number(n: u64) -> Outcome {
-    Outcome::Done(Output::Value(Some(n.to_string())))
+fn number(n: u64) -> RequestOutcome {
+    RequestOutcome::Done(KvOutput::Value(Some(n.to_string())))
 }
 
 /// S1 leads, and the client has counted up to 1.
@@ -66,7 +66,7 @@ fn done_unheard(run: &mut Run) {
     let serial = run.world().clients()[0].serial;
     until(run, 1000, "it is answered", |run| {
         run.world().network().packets().any(|packet| {
-            matches!(&packet.content, Content::Response { serial: answered, answer: Answer::Done(_) }
+            matches!(&packet.content, PacketContent::Response { serial: answered, answer: ClientReply::Done(_) }
                 if *answered == serial)
         })
     });
@@ -74,7 +74,7 @@ fn done_unheard(run: &mut Run) {
 }
 
 #[track_caller]
-fn hears(run: &mut Run) -> Outcome {
+fn hears(run: &mut Run) -> RequestOutcome {
     until(run, 60_000, "the client knows", |run| run.world().clients()[0].call.is_none());
     outcome(run).expect("it was finished")
 }
@@ -84,14 +84,17 @@ fn a_session_is_opened_before_the_first_command_and_once() {
     let mut run = counted(&setup(true));
     assert_eq!(ask(&mut run, increment()), number(2));
     let opened = count(&run, |what| {
-        matches!(what, What::Delivered { content: Content::Request { op: Op::Register { .. }, .. }, .. })
+        matches!(
+            what,
+            EventKind::Delivered { content: PacketContent::Request { op: Op::Register { .. }, .. }, .. }
+        )
     });
     assert_eq!(opened, 1);
     wait(&mut run, 200);
     for server in run.world().servers() {
         let sessions = server.store.sessions();
         assert_eq!(sessions.len(), 1, "every server keeps it");
-        assert_eq!(sessions[&1].output, Output::Value(Some("2".into())), "with the last answer");
+        assert_eq!(sessions[&1].output, KvOutput::Value(Some("2".into())), "with the last answer");
     }
 }
 
@@ -169,7 +172,7 @@ fn it_counts_once_for_servers_that_were_never_there() {
     for n in 4..=6 {
         act(&mut run, Action::Boot { server: s(n) });
     }
-    let change = Change::Joint { voters: set("456"), learners: ServerSet::EMPTY, manual: false };
+    let change = ConfigChange::Joint { voters: set("456"), learners: ServerSet::EMPTY, manual: false };
     act(&mut run, Action::Change { change, at: None });
     until(&mut run, 5000, "a new one leads", |run| leader(run).is_some_and(|id| id.number() > 3));
     (1..=3).for_each(|n| crash(&mut run, n));
@@ -214,8 +217,8 @@ fn a_command_without_a_session_is_refused_and_asked_again_in_a_new_one() {
     wait(&mut run, 100);
     assert_eq!(ask(&mut run, increment()), number(2), "it was asked once only, so it can be asked anew");
     let refused = count(&run, |what| {
-        let answer = Answer::Done(Output::NoSession);
-        matches!(what, What::Delivered { content: Content::Response { answer: told, .. }, .. } if *told == answer)
+        let answer = ClientReply::Done(KvOutput::NoSession);
+        matches!(what, EventKind::Delivered { content: PacketContent::Response { answer: told, .. }, .. } if *told == answer)
     });
     assert_eq!(refused, 1);
     assert_eq!(total(&mut run), "2");
@@ -247,7 +250,7 @@ fn a_client_that_has_lost_its_session_with_a_command_unsure_says_that_it_does_no
         for n in 0..6 {
             propose(&mut run, 1, &n.to_string());
         }
-        assert_eq!(hears(&mut run), Outcome::Unknown, "took effect: {took_effect}");
+        assert_eq!(hears(&mut run), RequestOutcome::Unknown, "took effect: {took_effect}");
         assert_eq!(total(&mut run), if took_effect { "2" } else { "1" });
         // The client continues with a new session.
         let next = if took_effect { 3 } else { 2 };

@@ -3,13 +3,13 @@
 use crate::common::seeds;
 use crate::common::seeking;
 
-use seeking::{Compared, seek_everywhere};
+use seeking::{ComparisonCounts, seek_everywhere};
 use wavetank::raft::{Rule, Rules, ServerId};
-use wavetank::sim::{Action, Options, Setup, What};
-use wavetank::timeline::tape::Class;
+use wavetank::sim::{Action, EventKind, Setup, SimOptions};
+use wavetank::timeline::tape::MarkClass;
 use wavetank::timeline::{
-    Actor, BRANCHES_MAX, Branch, BranchId, Caption, Differs, Document, Landmark, Standing, Start, Target,
-    Timeline,
+    BRANCHES_MAX, Branch, BranchId, Caption, Divergence, JumpTarget, ReplayStatus, RunDocument, RunDriver,
+    SeekTarget, StartState, Timeline,
 };
 
 #[test]
@@ -19,7 +19,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
     let workers: Vec<_> = (0..2)
         .map(|worker| {
             std::thread::spawn(move || {
-                let mut all = Compared::default();
+                let mut all = ComparisonCounts::default();
                 for seed in (worker..seeds).step_by(2) {
                     // Make some runs long enough for several checkpoints.
                     let until_us = if seed % 16 == 5 { 40_000_000 } else { 1_000_000 + 500_000 * (seed % 8) };
@@ -32,7 +32,7 @@ fn any_recording_sought_in_any_order_is_what_a_straight_replay_shows() {
             })
         })
         .collect();
-    let mut all = Compared::default();
+    let mut all = ComparisonCounts::default();
     for worker in workers {
         let compared = worker.join().expect("no moment differs");
         all.moments += compared.moments;
@@ -52,9 +52,9 @@ fn a_trace_that_is_brought_back_and_ends_within_an_action_is_whole() {
 
 /// Five servers with a client that asks all the time, and whose leader crashed twice.
 fn busy() -> Timeline {
-    let options = Options { workload_every_us: 50_000, ..Options::raftscope() };
+    let options = SimOptions { workload_every_us: 50_000, ..SimOptions::raftscope() };
     let mut timeline =
-        Timeline::new(&Setup { options, ..Setup::new(5, 3) }, Start::Empty).expect("it makes a run");
+        Timeline::new(&Setup { options, ..Setup::new(5, 3) }, StartState::Empty).expect("it makes a run");
     timeline.run_until(2_000_000);
     for _ in 0..2 {
         let leads = |server: &&wavetank::sim::Server| server.up && server.node.is_leader();
@@ -76,26 +76,26 @@ fn cut() -> Action {
     Action::Cut { from, to }
 }
 
-fn fully(timeline: &mut Timeline, to: Target) {
+fn fully(timeline: &mut Timeline, to: SeekTarget) {
     assert!(timeline.seek(to, u64::MAX / 2));
 }
 
 #[test]
 fn one_steps_back_through_the_same_moments_that_one_came_by() {
     let mut timeline = busy();
-    fully(&mut timeline, Target::Time(3_400_000));
+    fully(&mut timeline, SeekTarget::Time(3_400_000));
     let mut there = Vec::new();
     for _ in 0..120 {
         there.push((timeline.run().stamp(), timeline.run().digest()));
-        assert!(timeline.go_to(Landmark::Event, true, 1));
+        assert!(timeline.go_to(JumpTarget::Event, true, 1));
     }
     // Skip the first moment, which lies between two events.
     for (stamp, digest) in there.into_iter().skip(1).rev() {
-        assert!(timeline.go_to(Landmark::Event, false, 1));
+        assert!(timeline.go_to(JumpTarget::Event, false, 1));
         assert_eq!((timeline.run().stamp(), timeline.run().digest()), (stamp, digest));
     }
-    fully(&mut timeline, Target::Start);
-    assert!(!timeline.go_to(Landmark::Event, false, 1), "there is nothing before the beginning");
+    fully(&mut timeline, SeekTarget::Start);
+    assert!(!timeline.go_to(JumpTarget::Event, false, 1), "there is nothing before the beginning");
 }
 
 #[test]
@@ -103,13 +103,13 @@ fn landmarks_are_found_forwards_and_backwards_and_beyond_the_end() {
     let mut timeline = busy();
     let known = timeline.events_known();
     for (landmark, class) in [
-        (Landmark::Commit, Class::Commit),
-        (Landmark::Leader, Class::Leader),
-        (Landmark::Action, Class::Action),
+        (JumpTarget::Commit, MarkClass::Commit),
+        (JumpTarget::Leader, MarkClass::Leader),
+        (JumpTarget::Action, MarkClass::Action),
     ] {
-        let marks: Vec<u64> = timeline.tape().marks(class).iter().map(|mark| mark.after).collect();
+        let marks: Vec<u64> = timeline.term_history().marks(class).iter().map(|mark| mark.after).collect();
         assert!(marks.len() > 1, "{landmark:?}");
-        fully(&mut timeline, Target::Start);
+        fully(&mut timeline, SeekTarget::Start);
         for mark in &marks {
             assert!(timeline.go_to(landmark, true, 10));
             assert!((0..2).contains(&(timeline.run().world().events() - mark)), "{landmark:?}");
@@ -118,26 +118,26 @@ fn landmarks_are_found_forwards_and_backwards_and_beyond_the_end() {
             assert!(timeline.go_to(landmark, false, 10));
             assert!((0..2).contains(&(timeline.run().world().events() - mark)), "{landmark:?}");
         }
-        fully(&mut timeline, Target::Events(marks[0]));
+        fully(&mut timeline, SeekTarget::Events(marks[0]));
         assert!(!timeline.go_to(landmark, false, 10), "{landmark:?}: nothing before the first");
     }
     assert_eq!(timeline.events_known(), known);
-    fully(&mut timeline, Target::End);
+    fully(&mut timeline, SeekTarget::End);
     let committed = timeline.run().checker().committed();
-    assert!(timeline.go_to(Landmark::Commit, true, 1000), "the run goes on until something is committed");
+    assert!(timeline.go_to(JumpTarget::Commit, true, 1000), "the run goes on until something is committed");
     assert!(timeline.run().checker().committed() > committed && timeline.events_known() > known);
-    assert!(!timeline.go_to(Landmark::Violation, true, 1000), "and nothing falls");
+    assert!(!timeline.go_to(JumpTarget::Violation, true, 1000), "and nothing falls");
 }
 
 #[test]
 fn refused_votes_are_found_forwards_and_backwards() {
     // S1's log is behind those of S2 and S3, but not behind that of S4.
-    let start = Start::State("S1:F1 / S2:F1 1 / S3:F1 1 / S4:F1".into());
+    let start = StartState::State("S1:F1 / S2:F1 1 / S3:F1 1 / S4:F1".into());
     let mut timeline = Timeline::new(&Setup::new(4, 1), start).unwrap();
     let server = wavetank::raft::ServerId::new(1).unwrap();
     timeline.act(Action::Fire { server, timer: wavetank::raft::Timer::Election }).unwrap();
     let mut jump = |forward| {
-        let found = timeline.go_to(Landmark::Refusal, forward, 30);
+        let found = timeline.go_to(JumpTarget::Refusal, forward, 30);
         found.then(|| timeline.run().events().back().unwrap().server.unwrap().number())
     };
     let (first, second) = (jump(true), jump(true));
@@ -148,19 +148,20 @@ fn refused_votes_are_found_forwards_and_backwards() {
 #[test]
 fn messages_are_found_backwards_where_the_trace_no_longer_reaches() {
     let mut timeline = busy();
-    fully(&mut timeline, Target::Events(6000));
-    fully(&mut timeline, Target::Events(30));
+    fully(&mut timeline, SeekTarget::Events(6000));
+    fully(&mut timeline, SeekTarget::Events(30));
     let straight = {
         let mut again = Timeline::of(timeline.recording()).expect("it makes a run");
-        fully(&mut again, Target::Events(31));
-        let deliveries = again.run().events().iter().filter(|e| matches!(e.what, What::Delivered { .. }));
+        fully(&mut again, SeekTarget::Events(31));
+        let deliveries =
+            again.run().events().iter().filter(|e| matches!(e.what, EventKind::Delivered { .. }));
         deliveries.map(|event| event.id.0 + 1).filter(|after| *after < 30).collect::<Vec<_>>()
     };
     for after in straight.into_iter().rev() {
-        assert!(timeline.go_to(Landmark::Message, false, 10));
+        assert!(timeline.go_to(JumpTarget::Message, false, 10));
         assert_eq!(timeline.run().world().events(), after);
     }
-    assert!(!timeline.go_to(Landmark::Message, false, 10));
+    assert!(!timeline.go_to(JumpTarget::Message, false, 10));
 }
 
 #[test]
@@ -169,7 +170,7 @@ fn to_undo_an_action_is_to_go_back_to_right_before_it() {
     let actions = timeline.recording().actions.len();
     for done in (0..actions).rev() {
         let before = timeline.before_last_action().expect("there is one more");
-        fully(&mut timeline, Target::Events(before));
+        fully(&mut timeline, SeekTarget::Events(before));
         assert_eq!(timeline.run().recording().actions.len(), done);
     }
     assert_eq!(timeline.before_last_action(), None);
@@ -181,7 +182,7 @@ fn a_branch_has_only_its_own_future_and_the_old_one_stays() {
     let mut timeline = busy();
     let old = (timeline.recording().clone(), timeline.run().digest());
     let main = timeline.branch().id();
-    fully(&mut timeline, Target::Time(1_000_000));
+    fully(&mut timeline, SeekTarget::Time(1_000_000));
     let fork = timeline.run().world().events();
     let nothing = timeline.act(Action::Heal);
     assert!(nothing.is_err() && timeline.branches().count() == 1, "what would do nothing is no branch");
@@ -190,11 +191,11 @@ fn a_branch_has_only_its_own_future_and_the_old_one_stays() {
     assert_eq!(branch.origin(), Some((main, fork)));
     assert_eq!((branch.recording().actions.len(), timeline.branches().count()), (1, 2));
     timeline.run_until(9_000_000);
-    assert_eq!(timeline.tape().marks(Class::Action).len(), 1);
+    assert_eq!(timeline.term_history().marks(MarkClass::Action).len(), 1);
     assert!(timeline.switch(main));
     let at = timeline.left_at(main);
-    assert_eq!(at, Target::Events(fork), "one comes back to where one left it");
-    fully(&mut timeline, Target::End);
+    assert_eq!(at, SeekTarget::Events(fork), "one comes back to where one left it");
+    fully(&mut timeline, SeekTarget::End);
     assert_eq!((timeline.recording().clone(), timeline.run().digest()), old);
 }
 
@@ -202,11 +203,11 @@ fn a_branch_has_only_its_own_future_and_the_old_one_stays() {
 fn branches_are_named_deleted_and_brought_back() {
     let mut timeline = busy();
     let main = timeline.branch().id();
-    fully(&mut timeline, Target::Time(1_000_000));
+    fully(&mut timeline, SeekTarget::Time(1_000_000));
     timeline.act(cut()).expect("nothing is cut");
     let first = timeline.branch().id();
     timeline.run_until(2_000_000);
-    fully(&mut timeline, Target::Time(1_500_000));
+    fully(&mut timeline, SeekTarget::Time(1_500_000));
     timeline.act(Action::Heal).expect("something is cut");
     let second = timeline.branch().id();
     assert!(!timeline.delete(second), "the one that is looked at stays");
@@ -241,7 +242,7 @@ fn where_there_are_too_many_the_oldest_branch_that_nobody_named_makes_room() {
     let mut ids = Vec::new();
     for n in 0..BRANCHES_MAX as u64 + 5 {
         // Fork each branch a little earlier than the previous one.
-        fully(&mut timeline, Target::Time(500_000 - 1000 * n));
+        fully(&mut timeline, SeekTarget::Time(500_000 - 1000 * n));
         timeline.act(cut()).expect("nothing is cut");
         timeline.run_until(600_000);
         ids.push(timeline.branch().id());
@@ -256,23 +257,23 @@ fn where_there_are_too_many_the_oldest_branch_that_nobody_named_makes_room() {
 fn a_document_opens_as_what_it_was_written_from() {
     let mut timeline = busy();
     timeline.set_name("A run");
-    fully(&mut timeline, Target::Time(1_000_000));
+    fully(&mut timeline, SeekTarget::Time(1_000_000));
     timeline.act(cut()).expect("nothing is cut");
     timeline.run_until(4_000_000);
-    fully(&mut timeline, Target::Time(3_000_000));
+    fully(&mut timeline, SeekTarget::Time(3_000_000));
     let document = timeline.document();
     let text = document.to_json();
-    let read = Document::from_text(&text).expect("what was written can be read");
+    let read = RunDocument::from_text(&text).expect("what was written can be read");
     assert_eq!(read, document);
     let mut again = Timeline::open(&read).expect("and opened");
     assert_eq!(again.document().branches[1].marks, document.branches[1].marks, "also before it is replayed");
     let events = read.open.events.expect("it was not at its end");
-    fully(&mut again, Target::Events(events));
+    fully(&mut again, SeekTarget::Events(events));
     assert_eq!(again.run().digest(), timeline.run().digest());
     for id in [again.branch().id(), BranchId(0)] {
         again.switch(id);
-        fully(&mut again, Target::End);
-        assert_eq!(again.branch().standing(), Standing::Own);
+        fully(&mut again, SeekTarget::End);
+        assert_eq!(again.branch().replay_status(), ReplayStatus::Own);
     }
     let twice = again.document();
     assert_eq!(twice.branches, document.branches);
@@ -281,8 +282,8 @@ fn a_document_opens_as_what_it_was_written_from() {
 
 /// Returns the last event count at which the replay matches its recording, and the first at which it differs.
 fn places(timeline: &Timeline) -> Option<(u64, u64)> {
-    match timeline.branch().standing() {
-        Standing::Differs(Differs { same_until, by }) => Some((same_until.events, by.events)),
+    match timeline.branch().replay_status() {
+        ReplayStatus::Differs(Divergence { same_until, by }) => Some((same_until.events, by.events)),
         _ => None,
     }
 }
@@ -297,9 +298,9 @@ fn a_run_that_replays_differently_says_from_where_on() {
     let (before, at) = (marks[1].events, marks[2].events);
     marks[2].digest = wavetank::sim::Digest::default();
     let mut timeline = Timeline::open(&document).expect("it opens all the same");
-    fully(&mut timeline, Target::Events(before));
-    assert_eq!(timeline.branch().standing(), Standing::Own);
-    fully(&mut timeline, Target::End);
+    fully(&mut timeline, SeekTarget::Events(before));
+    assert_eq!(timeline.branch().replay_status(), ReplayStatus::Own);
+    fully(&mut timeline, SeekTarget::End);
     assert_eq!(places(&timeline), Some((before, at)));
     // A digest at a position that the replay never reaches is a divergence too.
     let mut document = long.document();
@@ -308,7 +309,7 @@ fn a_run_that_replays_differently_says_from_where_on() {
     let by = end.events;
     document.branches[0].recording.end.at_us += 5_000_000;
     let mut timeline = Timeline::open(&document).expect("it opens");
-    fully(&mut timeline, Target::End);
+    fully(&mut timeline, SeekTarget::End);
     assert_eq!(places(&timeline).map(|(_, by)| by), Some(by));
 }
 

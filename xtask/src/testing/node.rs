@@ -1,8 +1,8 @@
 //! Runs test files with Node, including those of the npm package.
 
-use super::tally::{Tally, node_result};
-use super::{Selection, Tier, find_prebuilt, rust};
-use crate::run::{Outcome, command, lasted};
+use super::counts::{TestCounts, node_result};
+use super::{TestSelection, TestTier, find_prebuilt, rust};
+use crate::subprocess::{TaskResult, command, format_duration};
 use crate::{browser, npm, project, setup};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -19,14 +19,14 @@ const LONG_FILE_LIMIT_MS: u32 = 90 * 60 * 1000;
 const WORKERS: usize = 3;
 
 /// The environment variables that tell a test file which builds to test.
-pub type Environment = Vec<(&'static str, OsString)>;
+pub type TestEnvironment = Vec<(&'static str, OsString)>;
 
 /// Tests the npm package in Node and in a browser, its types, the frozen clients of releases, and the
 /// JavaScript linter.
-pub fn package(selection: Selection) -> Outcome<Tally> {
+pub fn package(selection: TestSelection) -> TaskResult<TestCounts> {
     let files = selected(selection, [files("tests/npm")?, files("tests/lint")?].concat());
     if files.is_empty() {
-        return Ok(Tally::default());
+        return Ok(TestCounts::default());
     }
     setup::python()?;
     // The package's browser test uses the dependencies of the page's tests.
@@ -43,7 +43,7 @@ pub fn package(selection: Selection) -> Outcome<Tally> {
 }
 
 /// The test files of a folder, by their paths from the root.
-pub fn files(folder: &str) -> Outcome<Vec<PathBuf>> {
+pub fn files(folder: &str) -> TaskResult<Vec<PathBuf>> {
     let found = project::files_in(&project::root().join(folder), ".test.mjs");
     if found.is_empty() {
         return Err(format!("there are no test files in {folder}."));
@@ -52,7 +52,7 @@ pub fn files(folder: &str) -> Outcome<Vec<PathBuf>> {
 }
 
 /// The files that have the filter in their path or their text.
-pub fn selected(selection: Selection, mut files: Vec<PathBuf>) -> Vec<PathBuf> {
+pub fn selected(selection: TestSelection, mut files: Vec<PathBuf>) -> Vec<PathBuf> {
     if let Some(filter) = selection.filter {
         files.retain(|file| {
             is_named(file, filter) || project::read(file).is_ok_and(|text| text.contains(filter))
@@ -65,40 +65,43 @@ fn is_named(file: &Path, filter: &str) -> bool {
     file.to_string_lossy().contains(filter)
 }
 
-pub fn run_files(selection: Selection, files: &[PathBuf], environment: &Environment) -> Tally {
+pub fn run_files(selection: TestSelection, files: &[PathBuf], environment: &TestEnvironment) -> TestCounts {
     in_parallel(files.iter(), |file| run_file(selection, file, environment))
 }
 
 /// Hands the jobs out in order to `WORKERS` threads.
-fn in_parallel<J>(jobs: impl Iterator<Item = J> + Send, run: impl Fn(J) -> Outcome<Tally> + Sync) -> Tally {
+fn in_parallel<J>(
+    jobs: impl Iterator<Item = J> + Send,
+    run: impl Fn(J) -> TaskResult<TestCounts> + Sync,
+) -> TestCounts {
     let jobs = Mutex::new(jobs);
     let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
-    let work = || std::iter::from_fn(next).map(&run).map(Tally::or_failure).sum();
+    let work = || std::iter::from_fn(next).map(&run).map(TestCounts::or_failure).sum();
     thread::scope(|scope| {
         let workers = [(); WORKERS].map(|()| scope.spawn(work));
-        workers.into_iter().map(|worker| worker.join().unwrap_or(Tally::of(false))).sum()
+        workers.into_iter().map(|worker| worker.join().unwrap_or(TestCounts::of(false))).sum()
     })
 }
 
 /// Runs one file, once. Its output is printed at its end, so that two files do not mix.
-fn run_file(selection: Selection, file: &Path, environment: &Environment) -> Outcome<Tally> {
+fn run_file(selection: TestSelection, file: &Path, environment: &TestEnvironment) -> TaskResult<TestCounts> {
     let mut node = command("node");
-    let limit_ms = if selection.tier == Tier::Long { LONG_FILE_LIMIT_MS } else { FILE_LIMIT_MS };
+    let limit_ms = if selection.tier == TestTier::Long { LONG_FILE_LIMIT_MS } else { FILE_LIMIT_MS };
     node.args(["--test", "--test-reporter=spec", &format!("--test-timeout={limit_ms}")]);
     let pattern = selection.filter.filter(|filter| !is_named(file, filter));
-    node.args(pattern.map(|filter| format!("--test-name-pattern={}", literally(filter))));
+    node.args(pattern.map(|filter| format!("--test-name-pattern={}", escape_regex(filter))));
     let start = Instant::now();
-    let output = selection.announce(node.arg(file).envs(environment.iter().cloned())).output();
+    let output = selection.set_tier_variable(node.arg(file).envs(environment.iter().cloned())).output();
     let output = output.map_err(|error| format!("Node cannot be run: {error}."))?;
     let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-    let tally = text.lines().filter_map(node_result).sum::<Tally>().with_status(output.status.success());
+    let tally = text.lines().filter_map(node_result).sum::<TestCounts>().with_status(output.status.success());
     selection.times.add(&file.to_string_lossy(), start.elapsed());
-    println!("{text}xtask: {}: {tally} in {}.", file.display(), lasted(start.elapsed()));
+    println!("{text}xtask: {}: {tally} in {}.", file.display(), format_duration(start.elapsed()));
     Ok(tally)
 }
 
 /// Escapes a text for literal matching in a regular expression.
-fn literally(text: &str) -> String {
+fn escape_regex(text: &str) -> String {
     let special = |letter: char| !letter.is_alphanumeric() && letter.is_ascii() && letter != ' ';
     text.chars().flat_map(|letter| special(letter).then_some('\\').into_iter().chain([letter])).collect()
 }
@@ -115,8 +118,8 @@ mod tests {
     #[test]
     fn a_filter_selects_files_by_their_path_or_their_text() {
         let select = |filter| {
-            let selection = Selection {
-                tier: Tier::Quick,
+            let selection = TestSelection {
+                tier: TestTier::Quick,
                 filter: Some(filter),
                 shard: (0, 1),
                 site: &Default::default(),
@@ -126,12 +129,13 @@ mod tests {
         };
         assert_eq!(select("rustfmt"), [Path::new("rustfmt.toml")]);
         assert_eq!(select("public_url"), [Path::new("Trunk.toml")]);
-        assert_eq!(literally("a page (1440 pixels)"), r"a page \(1440 pixels\)");
+        assert_eq!(escape_regex("a page (1440 pixels)"), r"a page \(1440 pixels\)");
     }
 
     #[test]
     fn every_job_runs_once_and_an_error_is_a_failure() {
-        let tally = in_parallel(0..7, |job| if job == 3 { Err("no.".into()) } else { Ok(Tally::of(true)) });
-        assert_eq!(tally, Tally { passed: 6, failed: 1, skipped: 0 });
+        let tally =
+            in_parallel(0..7, |job| if job == 3 { Err("no.".into()) } else { Ok(TestCounts::of(true)) });
+        assert_eq!(tally, TestCounts { passed: 6, failed: 1, skipped: 0 });
     }
 }

@@ -1,10 +1,10 @@
 //! The test phases that drive the page in a browser.
 
-use super::node::{self, Environment};
-use super::tally::Tally;
-use super::{Selection, Tier};
-use crate::run::Outcome;
-use crate::tools::{self, Tool};
+use super::counts::TestCounts;
+use super::node::{self, TestEnvironment};
+use super::{TestSelection, TestTier};
+use crate::subprocess::TaskResult;
+use crate::tools::{self, BuildTool};
 use crate::{browser, setup, trunk};
 use std::path::PathBuf;
 
@@ -12,21 +12,21 @@ use std::path::PathBuf;
 const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
 
 /// Runs one short end-to-end test of the development page, which `cargo xtask serve` shows.
-pub fn journeys(selection: Selection) -> Outcome<Tally> {
+pub fn journeys(selection: TestSelection) -> TaskResult<TestCounts> {
     let files = vec!["tests/page/journeys/cluster.test.mjs".into()];
     run(selection, files, || environment(trunk::build_development()?))
 }
 
 /// Runs all browser tests of the page, or one shard of them.
-pub fn all(selection: Selection) -> Outcome<Tally> {
+pub fn all(selection: TestSelection) -> TaskResult<TestCounts> {
     let (index, count) = selection.shard;
     let files = [node::files("tests/page")?, node::files("tests/page/journeys")?].concat();
     run(selection, files.into_iter().skip(index).step_by(count).collect(), || {
         let mut environment = environment(selection.build_site()?)?;
-        browser::others();
+        browser::install_optional_browsers();
         // Override the earlier `CHROME`, since CI may only just have installed the headless shell.
         environment.push(("CHROME", browser::for_page_tests()?.into()));
-        if selection.tier == Tier::Long {
+        if selection.tier == TestTier::Long {
             // The tests of runs embedded in books are skipped if these programs can't be installed.
             match setup::conda("books", &BOOKS) {
                 Ok(folder) => environment.push(("WAVETANK_BOOKS", folder.into())),
@@ -38,29 +38,29 @@ pub fn all(selection: Selection) -> Outcome<Tally> {
 }
 
 /// Tests `trunk serve` in a fresh checkout.
-pub fn trunk(selection: Selection) -> Outcome<Tally> {
+pub fn trunk(selection: TestSelection) -> TaskResult<TestCounts> {
     run(selection, vec!["tests/page/builds/trunk.test.mjs".into()], || {
         setup::node_modules("tests/page")?;
         Ok(vec![
             ("CHROME", browser::chrome()?.into()),
-            ("WAVETANK_TRUNK", Tool::Trunk.provide()?.into()),
+            ("WAVETANK_TRUNK", BuildTool::Trunk.provide()?.into()),
             // Trunk would otherwise download wasm-bindgen from GitHub, which not every machine reaches.
-            ("PATH", tools::extend_path(&[Tool::WasmBindgen])?),
+            ("PATH", tools::extend_path(&[BuildTool::WasmBindgen])?),
         ])
     })
 }
 
 /// Runs the files that the filter selects. If there are none, nothing is built.
 fn run(
-    selection: Selection,
+    selection: TestSelection,
     files: Vec<PathBuf>,
-    prepare: impl Fn() -> Outcome<Environment>,
-) -> Outcome<Tally> {
+    prepare: impl Fn() -> TaskResult<TestEnvironment>,
+) -> TaskResult<TestCounts> {
     let files = node::selected(selection, files);
-    Ok(if files.is_empty() { Tally::default() } else { node::run_files(selection, &files, &prepare()?) })
+    Ok(if files.is_empty() { TestCounts::default() } else { node::run_files(selection, &files, &prepare()?) })
 }
 
-fn environment(site: PathBuf) -> Outcome<Environment> {
+fn environment(site: PathBuf) -> TaskResult<TestEnvironment> {
     setup::node_modules("tests/page")?;
     Ok(vec![("CHROME", browser::chrome()?.into()), ("WAVETANK_SITE", site.into())])
 }

@@ -1,11 +1,11 @@
 //! The phases whose tests are written in Rust.
 
-use super::tally::{Tally, run_rust};
-use super::{Selection, Tier};
-use crate::browser::{self, Browser};
-use crate::run::{Outcome, cargo, line, output, run, watch};
-use crate::tools::Tool;
-use crate::{engines, project, setup};
+use super::counts::{TestCounts, run_rust};
+use super::{TestSelection, TestTier};
+use crate::browser::{self, ChromeInstallation};
+use crate::subprocess::{TaskResult, cargo, line, output, run, run_streaming};
+use crate::tools::BuildTool;
+use crate::{campaign_examples, project, setup};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -21,7 +21,7 @@ const STANDALONE: &str = "figure2";
 const SLOW_MODULE: &str = "slow::";
 
 /// Runs the quick native tests: the engine, the command line, and the parts of the page that need no browser.
-pub fn native(selection: Selection) -> Outcome<Tally> {
+pub fn native(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut test = prepare_native(selection)?;
     test.args(select_quick_packages()).args(selection.filter).args(["--", "--skip", SLOW_MODULE]);
     run_rust(&mut test, selection.times)
@@ -32,7 +32,7 @@ fn select_quick_packages() -> impl Iterator<Item = &'static str> {
 }
 
 /// The native tests that [`native`] leaves out.
-pub fn slow(selection: Selection) -> Outcome<Tally> {
+pub fn slow(selection: TestSelection) -> TaskResult<TestCounts> {
     let mut modules = prepare_native(selection)?;
     modules.args(select_quick_packages()).args(["--tests", selection.filter.unwrap_or(SLOW_MODULE)]);
     modules.env("PATH", setup::add_go_to_path()?);
@@ -41,46 +41,46 @@ pub fn slow(selection: Selection) -> Outcome<Tally> {
     storms.args(NATIVE).args(["--test", STORMS]).args(selection.filter);
     let mut standalone = prepare_native(selection)?;
     standalone.args(["--package", STANDALONE]).args(selection.filter);
-    let rust: Outcome<Tally> =
+    let rust: TaskResult<TestCounts> =
         [modules, storms, standalone].iter_mut().map(|tests| run_rust(tests, selection.times)).sum();
     Ok([rust?, go_kit(selection)?].into_iter().sum())
 }
 
 /// Runs the tests of the Go module, and counts them as one test.
-fn go_kit(selection: Selection) -> Outcome<Tally> {
+fn go_kit(selection: TestSelection) -> TaskResult<TestCounts> {
     if selection.filter.is_some_and(|filter| !setup::GO_KIT.contains(filter)) {
-        return Ok(Tally::default());
+        return Ok(TestCounts::default());
     }
     let mut test = setup::go_command("test", setup::GO_KIT)?;
     println!("xtask: {}", line(&test));
-    watch(test.arg("-count=1"), |_| ()).map(Tally::of)
+    run_streaming(test.arg("-count=1"), |_| ()).map(TestCounts::of)
 }
 
-fn prepare_native(selection: Selection) -> Outcome<Command> {
+fn prepare_native(selection: TestSelection) -> TaskResult<Command> {
     setup::python()?;
     setup::node()?;
     let mut test = cargo();
     test.args(["test", "--no-fail-fast"]);
-    if selection.tier == Tier::Long {
+    if selection.tier == TestTier::Long {
         // The long tier runs so many seeds that optimising the test code pays off.
         test.args(["--config", "profile.dev.opt-level=1"]);
     }
-    selection.announce(&mut test);
+    selection.set_tier_variable(&mut test);
     Ok(test)
 }
 
 /// Builds the command line as the native tests do, and returns its path.
-pub fn program() -> Outcome<PathBuf> {
+pub fn program() -> TaskResult<PathBuf> {
     let built = output(cargo().args(["test", "--no-run", "--test", "cli"]).args(select_quick_packages()));
     built.ok_or("the command line does not compile: `cargo build --features cli` says why.")?;
     Ok(project::target().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
-pub fn wasm(selection: Selection) -> Outcome<Tally> {
+pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
     let browser = browser::set_up()?;
     setup::wasm_target()?;
-    let runner = Tool::WasmBindgen.provide()?.with_file_name("wasm-bindgen-test-runner");
+    let runner = BuildTool::WasmBindgen.provide()?.with_file_name("wasm-bindgen-test-runner");
     let mut test = cargo();
     test.args(["test", "--no-fail-fast", "--test", "browser"]).args(setup::FOR_WASM);
     // These tests hardly run these crates, so optimising them would only cost time.
@@ -97,7 +97,7 @@ pub fn wasm(selection: Selection) -> Outcome<Tally> {
 }
 
 /// Tells chromedriver which browser to open, and how.
-fn capabilities(browser: &Browser) -> Outcome<PathBuf> {
+fn capabilities(browser: &ChromeInstallation) -> TaskResult<PathBuf> {
     let file = project::target().join("xtask").join("webdriver.json");
     // For paths, Rust's `{:?}` quoting is valid JSON.
     let text = format!(
@@ -109,30 +109,32 @@ fn capabilities(browser: &Browser) -> Outcome<PathBuf> {
 
 /// Compares the protocol, the search and the linearizability checker with other programs, and tests the
 /// examples of distributed fuzzing.
-pub fn peers(selection: Selection) -> Outcome<Tally> {
+pub fn peers(selection: TestSelection) -> TaskResult<TestCounts> {
     let wanted = |name: &&str| selection.filter.is_none_or(|filter| name.contains(filter));
     let run = |name: &str| match name {
-        "engines" => engines::test().map(|(passed, failed)| Tally { passed, failed, skipped: 0 }),
+        "engines" => {
+            campaign_examples::test().map(|(passed, failed)| TestCounts { passed, failed, skipped: 0 })
+        }
         "guests" => guests(selection),
         mode => compare(mode),
     };
     let names = ["differential", "figure2", "histories", "guests", "engines"];
-    Ok(names.into_iter().filter(wanted).map(run).map(Tally::or_failure).sum())
+    Ok(names.into_iter().filter(wanted).map(run).map(TestCounts::or_failure).sum())
 }
 
 /// Runs `wavetank test` on third-party Raft libraries.
-fn guests(selection: Selection) -> Outcome<Tally> {
+fn guests(selection: TestSelection) -> TaskResult<TestCounts> {
     setup::node_modules("peers/guests/liferaft")?;
     let adapters = ["--manifest-path", "peers/guests/Cargo.toml", "--target-dir", "peers/guests/target"];
     run(cargo().args(["build", "--quiet", "--locked"]).args(adapters))?;
     let mut test = cargo();
     test.args(["test", "--test", "guest"]).args(select_quick_packages()).args(["--", "--ignored"]);
-    run_rust(selection.announce(&mut test), selection.times)
+    run_rust(selection.set_tier_variable(&mut test), selection.times)
 }
 
-fn compare(mode: &str) -> Outcome<Tally> {
+fn compare(mode: &str) -> TaskResult<TestCounts> {
     let mut run = cargo();
     run.args(["run", "--release", "--manifest-path", "peers/Cargo.toml", "--", mode]);
     println!("xtask: {}", line(&run));
-    watch(&mut run, |_| ()).map(Tally::of)
+    run_streaming(&mut run, |_| ()).map(TestCounts::of)
 }

@@ -1,6 +1,6 @@
 //! Lists the slowest test files of a phase.
 
-use crate::run::lasted;
+use crate::subprocess::format_duration;
 use std::cmp::Reverse;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -9,9 +9,9 @@ const SHOWN: usize = 8;
 
 /// How long each test file or test program of a phase ran.
 #[derive(Debug, Default)]
-pub struct FileTimes(Mutex<Vec<(String, Duration)>>);
+pub struct TestFileDurations(Mutex<Vec<(String, Duration)>>);
 
-impl FileTimes {
+impl TestFileDurations {
     pub fn add(&self, name: &str, time: Duration) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).push((name.into(), time));
     }
@@ -20,7 +20,11 @@ impl FileTimes {
     pub fn take_slowest(&self) -> Vec<String> {
         let mut times = std::mem::take(&mut *self.0.lock().unwrap_or_else(PoisonError::into_inner));
         times.sort_by_key(|(_, time)| Reverse(*time));
-        times.iter().take(SHOWN).map(|(name, time)| format!("{:>12}  {name}", lasted(*time))).collect()
+        times
+            .iter()
+            .take(SHOWN)
+            .map(|(name, time)| format!("{:>12}  {name}", format_duration(*time)))
+            .collect()
     }
 }
 
@@ -30,7 +34,7 @@ mod tests {
 
     #[test]
     fn the_slowest_files_come_first_and_only_once() {
-        let times = FileTimes::default();
+        let times = TestFileDurations::default();
         for seconds in 1..=20 {
             times.add(&format!("file{seconds}"), Duration::from_secs(seconds));
         }

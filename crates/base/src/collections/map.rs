@@ -33,7 +33,7 @@ impl<K, V> Map<K, V> {
     }
 
     /// Iterates over the entries in key order.
-    pub fn iter(&self) -> Iter<'_, K, V> {
+    pub fn iter(&self) -> MapIter<'_, K, V> {
         self.into_iter()
     }
 
@@ -140,7 +140,7 @@ impl<K: Ord, V> Map<K, V> {
     }
 
     /// Iterates over the entries whose keys are at least `key`.
-    pub fn from<Q: Ord + ?Sized>(&self, key: &Q) -> Iter<'_, K, V>
+    pub fn from<Q: Ord + ?Sized>(&self, key: &Q) -> MapIter<'_, K, V>
     where
         K: Borrow<Q>,
     {
@@ -159,7 +159,7 @@ impl<K: Ord, V> Map<K, V> {
 }
 
 /// An iterator over the entries of a [`Map`].
-pub type Iter<'a, K, V> = std::iter::Map<slice::Iter<'a, (K, V)>, fn(&(K, V)) -> (&K, &V)>;
+pub type MapIter<'a, K, V> = std::iter::Map<slice::Iter<'a, (K, V)>, fn(&(K, V)) -> (&K, &V)>;
 
 fn pair<K, V>((key, value): &(K, V)) -> (&K, &V) {
     (key, value)
@@ -167,9 +167,9 @@ fn pair<K, V>((key, value): &(K, V)) -> (&K, &V) {
 
 impl<'a, K, V> IntoIterator for &'a Map<K, V> {
     type Item = (&'a K, &'a V);
-    type IntoIter = Iter<'a, K, V>;
+    type IntoIter = MapIter<'a, K, V>;
 
-    fn into_iter(self) -> Iter<'a, K, V> {
+    fn into_iter(self) -> MapIter<'a, K, V> {
         self.0.iter().map(pair)
     }
 }
@@ -225,13 +225,13 @@ impl<K: Serialize, V: Serialize> Serialize for Map<K, V> {
 
 impl<'de, K: Deserialize<'de> + Ord, V: Deserialize<'de>> Deserialize<'de> for Map<K, V> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Map<K, V>, D::Error> {
-        deserializer.deserialize_map(Reader(Map::new()))
+        deserializer.deserialize_map(MapVisitor(Map::new()))
     }
 }
 
-struct Reader<K, V>(Map<K, V>);
+struct MapVisitor<K, V>(Map<K, V>);
 
-impl<'de, K: Deserialize<'de> + Ord, V: Deserialize<'de>> Visitor<'de> for Reader<K, V> {
+impl<'de, K: Deserialize<'de> + Ord, V: Deserialize<'de>> Visitor<'de> for MapVisitor<K, V> {
     type Value = Map<K, V>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -346,19 +346,19 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[derive(Clone, Debug)]
-    enum Doing {
+    enum MapOperation {
         Insert(u8, u16),
         GetOrInsert(u8, u16),
         Remove(u8),
         BeginAt(u8),
     }
 
-    fn doings() -> impl Strategy<Value = Vec<Doing>> {
+    fn doings() -> impl Strategy<Value = Vec<MapOperation>> {
         let doing = prop_oneof![
-            4 => any::<(u8, u16)>().prop_map(|(key, value)| Doing::Insert(key % 32, value)),
-            2 => any::<(u8, u16)>().prop_map(|(key, value)| Doing::GetOrInsert(key % 32, value)),
-            2 => any::<u8>().prop_map(|key| Doing::Remove(key % 32)),
-            1 => any::<u8>().prop_map(|key| Doing::BeginAt(key % 8)),
+            4 => any::<(u8, u16)>().prop_map(|(key, value)| MapOperation::Insert(key % 32, value)),
+            2 => any::<(u8, u16)>().prop_map(|(key, value)| MapOperation::GetOrInsert(key % 32, value)),
+            2 => any::<u8>().prop_map(|key| MapOperation::Remove(key % 32)),
+            1 => any::<u8>().prop_map(|key| MapOperation::BeginAt(key % 8)),
         ];
         proptest::collection::vec(doing, 0..60)
     }
@@ -369,14 +369,14 @@ mod tests {
             let (mut ours, mut theirs) = (Map::new(), BTreeMap::new());
             for doing in doings {
                 match doing {
-                    Doing::Insert(key, value) => {
+                    MapOperation::Insert(key, value) => {
                         prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value));
                     }
-                    Doing::GetOrInsert(key, value) => {
+                    MapOperation::GetOrInsert(key, value) => {
                         prop_assert_eq!(ours.get_or_insert(key, value), theirs.entry(key).or_insert(value));
                     }
-                    Doing::Remove(key) => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
-                    Doing::BeginAt(key) => {
+                    MapOperation::Remove(key) => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
+                    MapOperation::BeginAt(key) => {
                         ours.begin_at(&key);
                         theirs = theirs.split_off(&key);
                     }

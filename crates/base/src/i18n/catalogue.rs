@@ -5,61 +5,62 @@
 //! a whole bundle, and formats an argument without knowing its position. A test in `tests/locale` compares
 //! the two readers on every message.
 
+use super::localized_text::{LocalizedText, TextArgument};
 use super::name_style::NameStyle;
 use super::numbers;
-use super::said::{Arg, Said};
 use std::ops::Range;
 use std::sync::{PoisonError, RwLock};
 
 /// The messages of a language, by name.
-struct Catalogue {
+struct MessageCatalogue {
     /// The language's Fluent files, concatenated.
     text: String,
     /// The byte ranges in `text` of each message's name and pattern, sorted by name.
-    places: Vec<(Range<usize>, Range<usize>)>,
+    ranges: Vec<(Range<usize>, Range<usize>)>,
 }
 
 /// The catalogues that this process has loaded.
-struct Known {
-    english: Catalogue,
+struct LoadedCatalogues {
+    english: MessageCatalogue,
     /// The catalogue of the current language; empty for English.
-    spoken: Catalogue,
+    translation: MessageCatalogue,
     /// Supplies more English messages when one is missing.
     source: Option<fn() -> Option<String>>,
 }
 
-const EMPTY: Catalogue = Catalogue { text: String::new(), places: Vec::new() };
+const EMPTY: MessageCatalogue = MessageCatalogue { text: String::new(), ranges: Vec::new() };
 
-static KNOWN: RwLock<Known> = RwLock::new(Known { english: EMPTY, spoken: EMPTY, source: None });
+static CATALOGUES: RwLock<LoadedCatalogues> =
+    RwLock::new(LoadedCatalogues { english: EMPTY, translation: EMPTY, source: None });
 
 /// Adds the messages of a Fluent file to the English catalogue, replacing any of the same name.
 pub fn add(file: &str) {
-    change(|known| known.english.add(file));
+    update_catalogues(|known| known.english.add(file));
 }
 
 /// Switches to the language of this Fluent catalogue. Missing messages fall back to English, so an empty
 /// catalogue selects English.
-pub fn speak(catalogue: &str) {
-    change(|known| {
-        known.spoken = EMPTY;
-        known.spoken.add(catalogue);
+pub fn set_catalogue(catalogue: &str) {
+    update_catalogues(|known| {
+        known.translation = EMPTY;
+        known.translation.add(catalogue);
     });
 }
 
-/// Returns the current language's catalogue, which a worker can pass to [`speak`]. It is empty for English.
+/// Returns the current language's catalogue, which a worker can pass to [`set_catalogue`]. It is empty for English.
 #[must_use]
-pub fn spoken() -> String {
-    within(|known| known.spoken.text.clone())
+pub fn current_catalogue() -> String {
+    read_catalogues(|known| known.translation.text.clone())
 }
 
 /// Registers a function that supplies more English messages when one is missing.
 pub fn source(more: fn() -> Option<String>) {
-    change(|known| known.source = Some(more));
+    update_catalogues(|known| known.source = Some(more));
 }
 
 /// Adds any messages that the function registered with [`source`] returns now.
-pub fn take_more() {
-    if let Some(more) = within(|known| known.source).and_then(|source| source()) {
+pub fn load_from_source() {
+    if let Some(more) = read_catalogues(|known| known.source).and_then(|source| source()) {
         add(&more);
     }
 }
@@ -67,56 +68,58 @@ pub fn take_more() {
 /// Returns the sorted names of all loaded English messages and terms.
 #[must_use]
 pub fn names() -> Vec<String> {
-    within(|known| {
-        let Catalogue { text, places } = &known.english;
+    read_catalogues(|known| {
+        let MessageCatalogue { text, ranges: places } = &known.english;
         places.iter().map(|(name, _)| text[name.clone()].into()).collect()
     })
 }
 
 fn pattern_of(name: &str) -> Option<String> {
-    super::coverage::note(name);
-    within(|known| known.spoken.pattern(name).or_else(|| known.english.pattern(name)).map(String::from))
+    super::coverage::record_use(name);
+    read_catalogues(|known| {
+        known.translation.pattern(name).or_else(|| known.english.pattern(name)).map(String::from)
+    })
 }
 
-fn change(change: impl FnOnce(&mut Known)) {
-    change(&mut KNOWN.write().unwrap_or_else(PoisonError::into_inner));
+fn update_catalogues(change: impl FnOnce(&mut LoadedCatalogues)) {
+    change(&mut CATALOGUES.write().unwrap_or_else(PoisonError::into_inner));
 }
 
 /// Calls `look` with the catalogues. The first call loads the built-in English.
-fn within<T>(look: impl FnOnce(&Known) -> T) -> T {
+fn read_catalogues<T>(look: impl FnOnce(&LoadedCatalogues) -> T) -> T {
     #[cfg(not(feature = "external-catalog"))]
     {
         static BEGUN: std::sync::Once = std::sync::Once::new();
         BEGUN.call_once(|| super::english::ENGLISH.iter().copied().for_each(add));
     }
-    look(&KNOWN.read().unwrap_or_else(PoisonError::into_inner))
+    look(&CATALOGUES.read().unwrap_or_else(PoisonError::into_inner))
 }
 
-impl Catalogue {
+impl MessageCatalogue {
     fn add(&mut self, file: &str) {
         let start = self.text.len();
         self.text.push_str(file);
         self.text.push('\n');
 
-        let mut found = messages(&self.text[start..], start);
+        let mut found = locate_messages(&self.text[start..], start);
         // Put newer messages first, since `dedup_by` keeps the first of each name.
         found.reverse();
-        found.append(&mut self.places);
+        found.append(&mut self.ranges);
         let text = &self.text;
         crate::collections::sort_by(&mut found, |one, other| text[one.0.clone()].cmp(&text[other.0.clone()]));
         found.dedup_by(|later, first| text[later.0.clone()] == text[first.0.clone()]);
-        self.places = found;
+        self.ranges = found;
     }
 
     fn pattern(&self, name: &str) -> Option<&str> {
-        let at = self.places.binary_search_by(|(place, _)| self.text[place.clone()].cmp(name)).ok()?;
-        Some(&self.text[self.places[at].1.clone()])
+        let at = self.ranges.binary_search_by(|(place, _)| self.text[place.clone()].cmp(name)).ok()?;
+        Some(&self.text[self.ranges[at].1.clone()])
     }
 }
 
 /// Returns the byte ranges of each message's name and pattern, offset by `start`. A message or term begins in
 /// the first column, and continues on lines that begin with a space or a closing brace.
-fn messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
+fn locate_messages(file: &str, start: usize) -> Vec<(Range<usize>, Range<usize>)> {
     let mut found: Vec<(Range<usize>, Range<usize>)> = Vec::new();
     let mut at = start;
     for line in file.split_inclusive('\n') {
@@ -162,9 +165,9 @@ impl<'a> MessageFormatter<'a> {
     }
 
     /// An unknown message is shown by its name, since a gap in a catalogue is no reason to fail.
-    pub(super) fn format_message(self, message: &Said) -> String {
+    pub(super) fn format_message(self, message: &LocalizedText) -> String {
         let pattern = pattern_of(message.name()).or_else(|| {
-            take_more();
+            load_from_source();
             pattern_of(message.name())
         });
         match pattern {
@@ -174,33 +177,33 @@ impl<'a> MessageFormatter<'a> {
         }
     }
 
-    pub(super) fn format_argument(self, argument: &Arg) -> String {
+    pub(super) fn format_argument(self, argument: &TextArgument) -> String {
         match argument {
-            Arg::Name(name) => {
+            TextArgument::Name(name) => {
                 self.names.spell_argument(name, self.starts_sentence).unwrap_or_else(|| name.clone())
             }
-            Arg::Number(number) => numbers::grouped(*number),
-            Arg::Time(us) => numbers::span(*us),
-            Arg::Moment(us) => numbers::moment(*us),
-            Arg::Said(message) => self.format_message(message),
-            Arg::All(items) => {
+            TextArgument::Number(number) => numbers::format_number(*number),
+            TextArgument::Time(us) => numbers::format_duration(*us),
+            TextArgument::Moment(us) => numbers::format_timestamp(*us),
+            TextArgument::Said(message) => self.format_message(message),
+            TextArgument::All(items) => {
                 let mut texts = Vec::new();
                 for item in items {
                     let starts_sentence = self.starts_sentence && texts.is_empty();
                     texts.push(MessageFormatter { starts_sentence, ..self }.format_argument(item));
                 }
-                numbers::list(&texts)
+                numbers::format_list(&texts)
             }
         }
     }
 
     /// Fills a pattern in with the arguments of `message`.
-    fn format_pattern(self, pattern: &str, message: &Said) -> String {
+    fn format_pattern(self, pattern: &str, message: &LocalizedText) -> String {
         let mut text = String::with_capacity(pattern.len());
         let mut rest = pattern.trim();
         while let Some((before, placeable)) = rest.split_once('{') {
             text += before;
-            let (inside, after) = placeable.split_at(end_of(placeable));
+            let (inside, after) = placeable.split_at(find_closing_brace(placeable));
             text += &self.after(&text).format_placeable(inside.trim(), message);
             rest = after.strip_prefix('}').unwrap_or(after);
         }
@@ -208,11 +211,11 @@ impl<'a> MessageFormatter<'a> {
     }
 
     /// Formats the text between two braces: a literal, a selection among variants, an argument, a term or another message.
-    fn format_placeable(self, inside: &str, message: &Said) -> String {
+    fn format_placeable(self, inside: &str, message: &LocalizedText) -> String {
         if let Some(literal) = inside.strip_prefix('"') {
             literal.strip_suffix('"').unwrap_or(literal).into()
         } else if let Some((selector, variants)) = inside.split_once("->") {
-            self.format_pattern(choose(variants, argument_of(selector.trim(), message)), message)
+            self.format_pattern(select_variant(variants, argument_of(selector.trim(), message)), message)
         } else if inside.starts_with('$') {
             argument_of(inside, message).map(|argument| self.format_argument(argument)).unwrap_or_default()
         } else if let Some(spelling) = inside.strip_prefix('-').and_then(|term| self.names.spell_term(term)) {
@@ -226,7 +229,7 @@ impl<'a> MessageFormatter<'a> {
 
 /// Returns the position of the brace that closes the one just before `text`. Braces in string literals are
 /// skipped.
-fn end_of(text: &str) -> usize {
+fn find_closing_brace(text: &str) -> usize {
     let mut depth = 0;
     let (mut begins, mut literal) = (true, false);
     for (at, letter) in text.bytes().enumerate() {
@@ -245,30 +248,30 @@ fn end_of(text: &str) -> usize {
     text.len()
 }
 
-fn argument_of<'a>(name: &str, said: &'a Said) -> Option<&'a Arg> {
+fn argument_of<'a>(name: &str, said: &'a LocalizedText) -> Option<&'a TextArgument> {
     let name = name.strip_prefix('$')?;
     said.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
 }
 
 /// Selects the variant that equals the argument, or else that of a number's plural category, or else the
 /// default.
-fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
+fn select_variant<'a>(variants: &'a str, argument: Option<&TextArgument>) -> &'a str {
     let key = match argument {
-        Some(Arg::Number(number)) => number.to_string(),
+        Some(TextArgument::Number(number)) => number.to_string(),
         Some(argument) => argument.to_string(),
         None => String::new(),
     };
     // English counts one as singular. Chinese has no plural: its messages have no variant `one`.
     let plural = match argument {
-        Some(Arg::Number(1)) => "one",
+        Some(TextArgument::Number(1)) => "one",
         _ => "other",
     };
 
     let (mut chosen, mut rank) = ("", 0);
-    for (own, star, pattern) in each(variants) {
+    for (own, star, pattern) in parse_variants(variants) {
         let own = match own {
             _ if own == key => 3,
-            _ if own == plural && matches!(argument, Some(Arg::Number(_))) => 2,
+            _ if own == plural && matches!(argument, Some(TextArgument::Number(_))) => 2,
             _ => u8::from(star),
         };
         if own > rank {
@@ -280,7 +283,7 @@ fn choose<'a>(variants: &'a str, argument: Option<&Arg>) -> &'a str {
 
 /// Returns the key of each variant, whether it is the default, and its pattern. Each variant begins on a new
 /// line.
-fn each(variants: &str) -> impl Iterator<Item = (&str, bool, &str)> {
+fn parse_variants(variants: &str) -> impl Iterator<Item = (&str, bool, &str)> {
     let mut rest = variants;
     std::iter::from_fn(move || {
         let (star, variant) = {
@@ -300,7 +303,7 @@ fn next_variant(text: &str) -> usize {
     while let Some(line) = text[at..].find(['\n', '{']) {
         at += line;
         if text[at..].starts_with('{') {
-            at += 1 + end_of(&text[at + 1..]);
+            at += 1 + find_closing_brace(&text[at + 1..]);
             continue;
         }
         if text[at..].trim_start().trim_start_matches('*').starts_with('[') {
@@ -317,15 +320,19 @@ mod tests {
     use crate::i18n::{DefaultNames, all, say};
 
     /// Formats a pattern with these arguments.
-    fn plain(pattern: &str, args: &[(&'static str, Arg)]) -> String {
-        let mut message = Said::new("test");
+    fn plain(pattern: &str, args: &[(&'static str, TextArgument)]) -> String {
+        let mut message = LocalizedText::new("test");
         args.iter().for_each(|(name, arg)| message.set(name, arg.clone()));
         MessageFormatter::new(&DefaultNames).format_pattern(pattern, &message)
     }
 
     #[test]
     fn arguments_stand_in_their_places() {
-        let args = [("who", Arg::from("S1")), ("n", Arg::from(1234_u64)), ("voters", all(["S1", "S2"]))];
+        let args = [
+            ("who", TextArgument::from("S1")),
+            ("n", TextArgument::from(1234_u64)),
+            ("voters", all(["S1", "S2"])),
+        ];
         assert_eq!(plain("{ $who } has {$n} votes of { $voters }", &args), "S1 has 1,234 votes of S1 and S2");
         assert_eq!(plain(" { \"{\" }x{ \"}\" } ", &[]), "{x}");
         // An argument is never parsed as Fluent syntax.
@@ -345,7 +352,7 @@ mod tests {
     #[test]
     fn a_file_has_messages_over_several_lines_and_remarks() {
         let file = "# A remark = none\nfirst = One\n\n## Group\nsecond = { $n ->\n    [one] =\n   *[other] b\n}\nthird=3\n";
-        let found: Vec<(&str, &str)> = messages(file, 0)
+        let found: Vec<(&str, &str)> = locate_messages(file, 0)
             .into_iter()
             .map(|(name, pattern)| (&file[name], file[pattern].trim()))
             .collect();
@@ -357,16 +364,16 @@ mod tests {
 
     #[test]
     fn a_catalogue_is_laid_over_another_and_taken_away_again() {
-        let mut known = Known { english: EMPTY, spoken: EMPTY, source: None };
+        let mut known = LoadedCatalogues { english: EMPTY, translation: EMPTY, source: None };
         known.english.add("vote = Vote\nterm = Term\n");
         known.english.add("vote = Ballot\n");
         assert_eq!(known.english.pattern("vote"), Some(" Ballot"), "the newer counts");
-        assert_eq!(known.spoken.pattern("vote"), None);
+        assert_eq!(known.translation.pattern("vote"), None);
     }
 
     #[test]
     fn a_message_that_is_missing_shows_its_name() {
-        assert_eq!(Said::new("no-such-message").to_string(), "no-such-message");
+        assert_eq!(LocalizedText::new("no-such-message").to_string(), "no-such-message");
         assert_eq!(say!("list-none").to_string(), "none");
     }
 }

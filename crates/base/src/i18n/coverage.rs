@@ -15,7 +15,7 @@ pub fn record_with(recorder: fn(&str)) {
 }
 
 /// Records a message the first time that this program writes it.
-pub(super) fn note(name: &str) {
+pub(super) fn record_use(name: &str) {
     static NOTED: Mutex<Vec<String>> = Mutex::new(Vec::new());
     let Some(file) = FILE else { return };
     let mut noted = NOTED.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,7 +4,7 @@
 //! **Nothing here knows Raft.** Higher layers convert their own types into arguments.
 //!
 //! Messages may use arguments, string literals, variants, and references to other messages and to terms.
-//! English is built in, unless the feature `external-catalog` is on, and [`speak`] selects another language
+//! English is built in, unless the feature `external-catalog` is on, and [`set_catalogue`] selects another language
 //! (`docs/languages.md`). `cargo xtask check` compares the code with the catalogues, so that no message or
 //! argument is missing or unused.
 
@@ -12,19 +12,22 @@ mod catalogue;
 #[cfg(not(feature = "external-catalog"))]
 mod chinese;
 mod coverage;
+mod display;
 #[cfg(not(feature = "external-catalog"))]
 mod english;
+mod localized_text;
 mod name_style;
 mod numbers;
-mod said;
-mod written;
 
-pub use catalogue::{add, names, source, speak, spoken, take_more};
+pub use catalogue::{add, current_catalogue, load_from_source, names, set_catalogue, source};
 #[cfg(not(feature = "external-catalog"))]
 pub use chinese::CHINESE;
 pub use coverage::record_with;
 #[doc(hidden)]
-pub use name_style::{DefaultNames, NameStyle};
+pub use localized_text::say;
+pub use localized_text::{LocalizedText, TextArgument, all, clauses};
 #[doc(hidden)]
-pub use said::say;
-pub use said::{Arg, Said, all, clauses};
+pub use name_style::{DefaultNames, NameStyle};
+
+#[doc(hidden)]
+pub use crate::compat::i18n::*;

@@ -1,23 +1,30 @@
 //! Sentences for the actions of users and fault schedules, and for their consequences.
 
-use super::claim::{Claim, Fate};
-use super::client::{appended, sent_to};
-use super::disk::disk_of;
-use super::draft::{Draft, draft};
-use super::guards::{deciding, of, passed, refused};
-use super::kind::Kind;
-use super::phrases::{By, deed, links, option_value, percent};
-use super::roles::role_change;
-use super::scene::Scene;
-use super::words::{command, members, span};
-use crate::i18n::{Arg, Said, all, say};
+use super::claim::{EntryOutcome, SentenceClaim};
+use super::client::{append_claim, sent_to};
+use super::disk::disk_settings;
+use super::event_category::EventCategory;
+use super::formatting::{command, members, span};
+use super::guards::{deciding_guard, find_guard, find_passed, find_refused};
+use super::phrases::{PhraseForm, action_phrase, option_value, percent, working_links};
+use super::role_changes::role_change;
+use super::sentence_builder::{SentenceBuilder, draft};
+use super::trace_context::TraceContext;
+use crate::i18n::{LocalizedText, TextArgument, all, say};
 use crate::kv::Op;
-use crate::raft::{Change, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
-use crate::sim::options::{Choice, rows};
-use crate::sim::{Action, Brief, ClientId, Event, Fault, LinkPreset, Options, Refusal, Workload};
+use crate::raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
+use crate::sim::options::{EnumOption, rows};
+use crate::sim::{
+    Action, ActionRefusal, ClientId, Event, LinkPreset, ScheduledFault, ServerSummary, SimOptions, Workload,
+};
 
 /// Describes an action of a user or a schedule, or why it was refused.
-pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, scene: Scene) -> Draft {
+pub(super) fn describe_action(
+    event: &Event,
+    action: &Action,
+    refused: Option<&ActionRefusal>,
+    scene: TraceContext,
+) -> SentenceBuilder {
     let by = if event.is_scheduled() { "schedule" } else { "done" };
     if let Some(why) = refused {
         let why_not = why.to_string();
@@ -25,86 +32,90 @@ pub(super) fn acted(event: &Event, action: &Action, refused: Option<&Refusal>, s
             Action::Schedule { fault, .. } if event.is_scheduled() => {
                 say!("deed-schedule-idle", fault = fault.to_string(), why = why_not)
             }
-            _ => say!("deed-refused", by, deed = deed(action, "ask"), why = why_not),
+            _ => say!("deed-refused", by, deed = action_phrase(action, "ask"), why = why_not),
         };
-        let declined = deciding(event).filter(|_| matches!(why, Refusal::Declined { .. }));
-        let draft = draft(Kind::Action, &[], text);
-        return declined.into_iter().fold(draft, |draft, guard| draft.also(guard.rule.section()));
+        let declined = deciding_guard(event).filter(|_| matches!(why, ActionRefusal::Declined { .. }));
+        let draft = draft(EventCategory::Action, &[], text);
+        return declined.into_iter().fold(draft, |draft, guard| draft.cite(guard.rule.section()));
     }
 
-    let (kind, sections) = about(action);
-    let done = draft(kind, sections, deed(action, by));
+    let (kind, sections) = category_and_sections(action);
+    let done = draft(kind, sections, action_phrase(action, by));
     match action {
-        Action::Crash { .. } | Action::Restart { .. } | Action::Tear { .. } => to_server(done, event, action),
+        Action::Crash { .. } | Action::Restart { .. } | Action::Tear { .. } => {
+            describe_crash_or_restart(done, event, action)
+        }
         Action::Pause { .. } => done.and(say!("deed-paused")),
         Action::Resume { .. } => done.and(say!("deed-resumed")),
         Action::Boot { .. } => done.and(say!("deed-booted")),
-        Action::Wipe { server } => wiped(done, event, *server),
+        Action::Wipe { server } => describe_wipe(done, event, *server),
         Action::StepDown { .. } => done.and(say!("deed-stepped-down")).claim(role_change(event)),
         Action::Snapshot { server } => {
             let upto = event.change.as_ref().map(|change| change.after.applied).unwrap_or_default();
-            let claim = Claim::Snapshot { server: *server, upto, installed: false };
-            done.and(say!("deed-snapshot-taken", index = upto)).at(upto).claim([claim])
+            let claim = SentenceClaim::Snapshot { server: *server, upto, installed: false };
+            done.and(say!("deed-snapshot-taken", index = upto)).at_index(upto).claim([claim])
         }
         Action::SetClock { ppm, .. } if *ppm != 0 => done.and(say!("deed-leases-depend")),
-        Action::SetDisk { server, lies, fsync } => disk(done, event, *server, *lies, *fsync, scene),
+        Action::SetDisk { server, lies, fsync } => {
+            describe_disk_change(done, event, *server, *lies, *fsync, scene)
+        }
         Action::StallDisk { .. } => done.and(say!("deed-stalled")),
         Action::Cut { from, to } => done.and(say!("deed-unheard", from = *from, to = *to)),
         Action::Mend { from, to } => done.and(say!("deed-heard", from = *from, to = *to)),
-        Action::Partition { groups } => partitioned(event, groups, by, scene),
+        Action::Partition { groups } => describe_partition(event, groups, by, scene),
         Action::LinkPreset { .. } => {
-            let left = event.cuts.as_ref().map(|cuts| links(cuts, scene.servers)).unwrap_or_default();
+            let left = event.cuts.as_ref().map(|cuts| working_links(cuts, scene.servers)).unwrap_or_default();
             done.and(say!("deed-links-left", some = !left.is_empty(), links = all(left)))
         }
         Action::SetOptions { options } => match &event.old_options {
-            Some(old) if **old != **options => draft(kind, sections, options_set(old, options)),
+            Some(old) if **old != **options => draft(kind, sections, describe_changed_options(old, options)),
             _ => done,
         },
-        Action::Workload(workload) => draft(kind, sections, load(workload)),
+        Action::Workload(workload) => draft(kind, sections, describe_workload(workload)),
         Action::Submit { op, to, mode, client } => {
-            submitted(event, client.unwrap_or(ClientId::PERSON), op, *to, *mode)
+            describe_submission(event, client.unwrap_or(ClientId::PERSON), op, *to, *mode)
         }
-        Action::Propose { server, .. } => proposed(done, event, *server),
-        Action::Change { change, .. } => changed(done, event, change),
-        Action::Transfer { to, .. } => transfer(done, event, *to),
+        Action::Propose { server, .. } => describe_proposal(done, event, *server),
+        Action::Change { change, .. } => describe_membership_change(done, event, change),
+        Action::Transfer { to, .. } => describe_transfer(done, event, *to),
         _ => done,
     }
 }
 
 /// Returns an action's category, and the sections of the paper or dissertation to cite.
-fn about(action: &Action) -> (Kind, &'static [&'static str]) {
+fn category_and_sections(action: &Action) -> (EventCategory, &'static [&'static str]) {
     match action {
-        Action::Crash { .. } => (Kind::Fault, &["§5.5", "D3.8"]),
-        Action::Restart { .. } | Action::Tear { .. } => (Kind::Fault, &["D3.8"]),
-        Action::Pause { .. } | Action::Resume { .. } => (Kind::Fault, &["§5.5"]),
-        Action::SetClock { .. } => (Kind::Fault, &["D6.4.1"]),
-        Action::StallDisk { .. } => (Kind::Fault, &["D3.8", "D10.2.1"]),
-        Action::LinkPreset { preset: LinkPreset::OneWay } => (Kind::Fault, &["D6.2"]),
-        Action::LinkPreset { preset: LinkPreset::ConstrainedElection } => (Kind::Fault, &["§5.4.1"]),
+        Action::Crash { .. } => (EventCategory::Fault, &["§5.5", "D3.8"]),
+        Action::Restart { .. } | Action::Tear { .. } => (EventCategory::Fault, &["D3.8"]),
+        Action::Pause { .. } | Action::Resume { .. } => (EventCategory::Fault, &["§5.5"]),
+        Action::SetClock { .. } => (EventCategory::Fault, &["D6.4.1"]),
+        Action::StallDisk { .. } => (EventCategory::Fault, &["D3.8", "D10.2.1"]),
+        Action::LinkPreset { preset: LinkPreset::OneWay } => (EventCategory::Fault, &["D6.2"]),
+        Action::LinkPreset { preset: LinkPreset::ConstrainedElection } => (EventCategory::Fault, &["§5.4.1"]),
         Action::LinkPreset { preset: LinkPreset::QuorumLoss | LinkPreset::Chained } => {
-            (Kind::Fault, &["§5.2"])
+            (EventCategory::Fault, &["§5.2"])
         }
         Action::Cut { .. }
         | Action::Mend { .. }
         | Action::Heal
         | Action::Wipe { .. }
         | Action::SetDisk { .. }
-        | Action::LinkPreset { .. } => (Kind::Fault, &[]),
-        Action::StepDown { .. } => (Kind::Election, &["§5.1"]),
-        Action::Workload(_) => (Kind::Client, &[]),
-        Action::Propose { .. } => (Kind::Client, &["§5.3"]),
-        Action::Schedule { fault: Fault::Transfer, every_us: 1.., .. } | Action::Transfer { .. } => {
-            (Kind::Action, &["D3.10"])
+        | Action::LinkPreset { .. } => (EventCategory::Fault, &[]),
+        Action::StepDown { .. } => (EventCategory::Election, &["§5.1"]),
+        Action::Workload(_) => (EventCategory::Client, &[]),
+        Action::Propose { .. } => (EventCategory::Client, &["§5.3"]),
+        Action::Schedule { fault: ScheduledFault::Transfer, every_us: 1.., .. } | Action::Transfer { .. } => {
+            (EventCategory::Action, &["D3.10"])
         }
-        Action::Boot { .. } => (Kind::Action, &["D4.2.1"]),
-        Action::Snapshot { .. } => (Kind::Action, &["§7"]),
-        Action::Mislead { .. } => (Kind::Action, &["Fig. 2"]),
-        _ => (Kind::Action, &[]),
+        Action::Boot { .. } => (EventCategory::Action, &["D4.2.1"]),
+        Action::Snapshot { .. } => (EventCategory::Action, &["§7"]),
+        Action::Mislead { .. } => (EventCategory::Action, &["Fig. 2"]),
+        _ => (EventCategory::Action, &[]),
     }
 }
 
 /// The options that have changed, each with its new value.
-fn options_set(old: &Options, new: &Options) -> Said {
+fn describe_changed_options(old: &SimOptions, new: &SimOptions) -> LocalizedText {
     let (mut old, mut new) = (old.clone(), new.clone());
     let changed = rows().filter_map(|row| {
         let value = option_value(row, &mut new);
@@ -116,7 +127,7 @@ fn options_set(old: &Options, new: &Options) -> Said {
 
 /// Describes the start of a background workload, or its end if it has no clients.
 #[must_use]
-pub fn load(workload: &Workload) -> Said {
+pub fn describe_workload(workload: &Workload) -> LocalizedText {
     let Workload { clients, every_us, reads_ppm, increments_ppm, keys, hot_ppm, mode } = *workload;
     if clients == 0 {
         return say!("deed-load-ends");
@@ -132,7 +143,7 @@ pub fn load(workload: &Workload) -> Said {
         keys = say!("deed-keys-hot", keys, percent = percent(ppm));
     }
 
-    let (last, every) = (ClientId(clients + 1), Arg::Time(every_us));
+    let (last, every) = (ClientId(clients + 1), TextArgument::Time(every_us));
     let load = say!("deed-load", clients = u32::from(clients), last, every, mix, keys);
     let Some(mode) = mode else { return load };
     let reads = say!("deed-load-reads", mode = say!("deed-read-mode", mode = mode.name()));
@@ -140,33 +151,38 @@ pub fn load(workload: &Workload) -> Said {
 }
 
 /// Describes a partition. An isolated server that no group names is shown as a group of its own.
-fn partitioned(event: &Event, groups: &[ServerSet], by: By, scene: Scene) -> Draft {
+fn describe_partition(
+    event: &Event,
+    groups: &[ServerSet],
+    by: PhraseForm,
+    scene: TraceContext,
+) -> SentenceBuilder {
     let hears_all = |id: &ServerId| event.cuts.as_ref().is_none_or(|cuts| cuts[id.slot()].is_empty());
     if ServerId::first(scene.servers).all(|id| hears_all(&id)) {
-        return draft(Kind::Fault, &[], deed(&Action::Heal, by));
+        return draft(EventCategory::Fault, &[], action_phrase(&Action::Heal, by));
     }
 
     let named = groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group));
     let alone = ServerId::first(scene.servers).filter(|id| !named.contains(*id) && !hears_all(id));
     let alone = alone.map(|id| [id].into_iter().collect());
     let groups = groups.iter().copied().filter(|group| !group.is_empty()).chain(alone).collect();
-    draft(Kind::Fault, &[], deed(&Action::Partition { groups }, by))
+    draft(EventCategory::Fault, &[], action_phrase(&Action::Partition { groups }, by))
 }
 
 /// Describes how a disk's settings differ from those of the previous `SetDisk` action.
-fn disk(
-    done: Draft,
+fn describe_disk_change(
+    done: SentenceBuilder,
     event: &Event,
     server: ServerId,
     lies: bool,
     fsync: Option<TimerRange>,
-    scene: Scene,
-) -> Draft {
+    scene: TraceContext,
+) -> SentenceBuilder {
     let Some((lied, took)) =
-        disk_of(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))
+        disk_settings(scene, event.id, server).or((lies || fsync.is_some()).then_some((false, None)))
     else {
         // The trace no longer has the previous settings.
-        return done.also("D3.8").and(say!("deed-disk-unknown"));
+        return done.cite("D3.8").and(say!("deed-disk-unknown"));
     };
 
     let speed = (took != fsync).then(|| match fsync {
@@ -176,16 +192,16 @@ fn disk(
     let honesty =
         (lied != lies).then(|| if lies { say!("deed-disk-lies") } else { say!("deed-disk-honest") });
     let section = if lied == lies { "D10.2.1" } else { "D3.8" };
-    speed.into_iter().chain(honesty).fold(done.also(section), Draft::and)
+    speed.into_iter().chain(honesty).fold(done.cite(section), SentenceBuilder::and)
 }
 
-fn submitted(
+fn describe_submission(
     event: &Event,
     client: ClientId,
     op: &Op,
     to: Option<ServerId>,
     mode: Option<ReadMode>,
-) -> Draft {
+) -> SentenceBuilder {
     let mode = mode.filter(|_| matches!(op, Op::Get { .. })).unwrap_or_default();
     let command = command(op, mode);
     let text = match (event.sent.first(), to) {
@@ -193,34 +209,39 @@ fn submitted(
         (None, Some(server)) => say!("deed-submitted-later-to", client, server, command),
         (None, None) => say!("deed-submitted-later", client, command),
     };
-    draft(Kind::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
+    draft(EventCategory::Client, if mode == ReadMode::Log { &["§8"] } else { &["D6.4"] }, text)
 }
 
 // Membership and leadership.
 
 /// Describes a configuration change that the leader has accepted.
-fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
-    let (Some(brief), Some(leader)) = (&event.change, event.server) else { return done.also("§6") };
+fn describe_membership_change(
+    done: SentenceBuilder,
+    event: &Event,
+    change: &ConfigChange,
+) -> SentenceBuilder {
+    let (Some(brief), Some(leader)) = (&event.change, event.server) else { return done.cite("§6") };
     let (before, after) = (*brief.before, *brief.after);
     let index = after.last_index;
     if before.last_index == index {
         let text = match change {
-            Change::Learner(server) => say!("deed-stays-learner", server = *server),
-            Change::Add(server) => say!("deed-catches-up", server = *server),
+            ConfigChange::Learner(server) => say!("deed-stays-learner", server = *server),
+            ConfigChange::Add(server) => say!("deed-catches-up", server = *server),
             _ => say!("deed-catch-up"),
         };
-        return done.also("D4.2.1").and(text);
+        return done.cite("D4.2.1").and(text);
     }
 
-    let (how, server) = comes_into_force(event, change, leader, after);
+    let (how, server) = when_effective(event, change, leader, after);
     let section = match change {
-        Change::Learner(_) => "D4.2.1",
-        Change::Add(_) if how == "catchUp" => "D4.2.1",
-        Change::Add(_) | Change::Remove(_) => "D4.1",
-        Change::Joint { .. } | Change::Leave => "§6",
+        ConfigChange::Learner(_) => "D4.2.1",
+        ConfigChange::Add(_) if how == "catchUp" => "D4.2.1",
+        ConfigChange::Add(_) | ConfigChange::Remove(_) => "D4.1",
+        ConfigChange::Joint { .. } | ConfigChange::Leave => "§6",
     };
 
-    let new = Claim::Configuration { server: leader, configuration: after.configuration, committed: false };
+    let new =
+        SentenceClaim::Configuration { server: leader, configuration: after.configuration, committed: false };
     let in_force = after.configuration != before.configuration;
     let appends = match change {
         _ if how == "committed" => say!("deed-configuration-later", leader, index),
@@ -230,67 +251,72 @@ fn changed(done: Draft, event: &Event, change: &Change) -> Draft {
         }
     };
 
-    done.also(section)
+    done.cite(section)
         .and(appends)
         .and(say!("deed-in-force", how, server))
-        .at(index)
-        .claim(appended(event, index))
+        .at_index(index)
+        .claim(append_claim(event, index))
         .claim(in_force.then_some(new))
         .claim(role_change(event))
 }
 
 /// Returns the catalogue selector for when an appended configuration takes effect, and the server to mention.
-fn comes_into_force(event: &Event, change: &Change, leader: ServerId, after: Brief) -> (By, ServerId) {
-    let is_off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
+fn when_effective(
+    event: &Event,
+    change: &ConfigChange,
+    leader: ServerId,
+    after: ServerSummary,
+) -> (PhraseForm, ServerId) {
+    let is_off = |rule| find_guard(event, rule).is_some_and(|guard| !guard.on);
     match change {
         _ if is_off(Rule::ConfigurationOnAppend) => ("committed", leader),
-        Change::Add(server) if after.configuration.learners.contains(*server) => ("catchUp", *server),
-        Change::Joint { manual, .. } if after.configuration.is_joint() => {
+        ConfigChange::Add(server) if after.configuration.learners.contains(*server) => ("catchUp", *server),
+        ConfigChange::Joint { manual, .. } if after.configuration.is_joint() => {
             (if *manual { "manual" } else { "joint" }, leader)
         }
         _ if after.role != RoleName::Leader => ("stepsDown", leader),
-        Change::Remove(server) if *server == leader => {
+        ConfigChange::Remove(server) if *server == leader => {
             (if is_off(Rule::LeaderOutsideNotCounted) { "counted" } else { "notCounted" }, leader)
         }
         _ => ("now", leader),
     }
 }
 
-fn transfer(done: Draft, event: &Event, to: ServerId) -> Draft {
+fn describe_transfer(done: SentenceBuilder, event: &Event, to: ServerId) -> SentenceBuilder {
     let Some(leader) = event.server else { return done };
-    let sends = passed(event, Rule::TransferWaitsForCatchUp);
-    let claim = Claim::Transfer { leader, to, caught_up: sends.is_some_and(|guard| guard.held) };
+    let sends = find_passed(event, Rule::TransferWaitsForCatchUp);
+    let claim = SentenceClaim::Transfer { leader, to, caught_up: sends.is_some_and(|guard| guard.held) };
     done.and(say!("deed-takes-over", caught_up = sends.is_some(), leader, to)).claim([claim])
 }
 
-fn proposed(done: Draft, event: &Event, server: ServerId) -> Draft {
+fn describe_proposal(done: SentenceBuilder, event: &Event, server: ServerId) -> SentenceBuilder {
     let Some(change) = &event.change else { return done };
     let (index, term, to) = (change.after.last_index, change.after.term, sent_to(event));
     done.and(say!("deed-proposed", sent = !to.is_empty(), server, index, term, to))
-        .at(index)
-        .claim(appended(event, index))
+        .at_index(index)
+        .claim(append_claim(event, index))
 }
 
 // Crashes and restarts.
 
-fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
+fn describe_crash_or_restart(done: SentenceBuilder, event: &Event, action: &Action) -> SentenceBuilder {
     let Some(change) = &event.change else { return done };
     let (before, after) = (*change.before, *change.after);
     match action {
         Action::Tear { server } => done
             .and(say!("deed-torn", index = after.last_index))
-            .at(after.last_index)
-            .claim([Claim::Up { server: *server, up: false }]),
-        Action::Crash { server } => crashed(done, *server, before, after),
+            .at_index(after.last_index)
+            .claim([SentenceClaim::Up { server: *server, up: false }]),
+        Action::Crash { server } => describe_crash(done, *server, before, after),
         Action::Restart { server } => {
             let mut done = done
-                .and(say!("deed-restarted", state = found(*server, after)))
-                .claim([Claim::Up { server: *server, up: true }]);
-            if refused(event, Rule::ChecksumEndsLog).is_some() {
+                .and(say!("deed-restarted", state = describe_recovered_state(*server, after)))
+                .claim([SentenceClaim::Up { server: *server, up: true }]);
+            if find_refused(event, Rule::ChecksumEndsLog).is_some() {
                 done = done.and(say!("deed-torn-removed"));
             }
-            if refused(event, Rule::RestartedVoterWaits).is_some() {
-                done = done.and(say!("deed-vote-waits")).also("D6.4.1");
+            if find_refused(event, Rule::RestartedVoterWaits).is_some() {
+                done = done.and(say!("deed-vote-waits")).cite("D6.4.1");
             }
             done
         }
@@ -298,15 +324,20 @@ fn to_server(done: Draft, event: &Event, action: &Action) -> Draft {
     }
 }
 
-fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft {
-    let done = done.claim([Claim::Up { server, up: false }]);
+fn describe_crash(
+    done: SentenceBuilder,
+    server: ServerId,
+    before: ServerSummary,
+    after: ServerSummary,
+) -> SentenceBuilder {
+    let done = done.claim([SentenceClaim::Up { server, up: false }]);
     if before.last_index > after.last_index {
         let (from, to) = (after.last_index.next(), before.last_index);
-        return done.and(say!("deed-lost", one = from == to, from, to)).claim([Claim::Entries {
+        return done.and(say!("deed-lost", one = from == to, from, to)).claim([SentenceClaim::Entries {
             server,
             from,
             to,
-            fate: Fate::Lost,
+            fate: EntryOutcome::Lost,
         }]);
     }
 
@@ -321,15 +352,15 @@ fn crashed(done: Draft, server: ServerId, before: Brief, after: Brief) -> Draft 
 }
 
 /// Describes the loss of a server's disk.
-fn wiped(done: Draft, event: &Event, server: ServerId) -> Draft {
-    if refused(event, Rule::FreshIdentity).is_none() {
-        return done.also("D3.8").and(say!("deed-wiped-same"));
+fn describe_wipe(done: SentenceBuilder, event: &Event, server: ServerId) -> SentenceBuilder {
+    if find_refused(event, Rule::FreshIdentity).is_none() {
+        return done.cite("D3.8").and(say!("deed-wiped-same"));
     }
-    done.also("D3.8").also("D4.1").and(say!("deed-wiped-other", server))
+    done.cite("D3.8").cite("D4.1").and(say!("deed-wiped-other", server))
 }
 
 /// Lists the term, vote, snapshot and entries that a server has after a restart.
-fn found(server: ServerId, now: Brief) -> Arg {
+fn describe_recovered_state(server: ServerId, now: ServerSummary) -> TextArgument {
     let covered = now.first_index.prev();
     let vote =
         now.voted_for.map(|candidate| say!("deed-state-vote", candidate, itself = candidate == server));

@@ -7,7 +7,7 @@ use serde::Serialize;
 /// A fact that a sentence states about its event. If it states a change, that event made the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "claim", rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Claim {
+pub enum SentenceClaim {
     /// A server has taken a new role, or started another election.
     Role {
         /// The server whose role changed.
@@ -17,7 +17,7 @@ pub enum Claim {
         /// The server's term after the event.
         term: Term,
         /// The cause of the change.
-        because: Because,
+        because: RoleChangeCause,
     },
     /// A server's term has risen.
     Term {
@@ -74,7 +74,7 @@ pub enum Claim {
         /// The index of the last entry.
         to: Index,
         /// What happened to the entries.
-        fate: Fate,
+        fate: EntryOutcome,
     },
     /// A server's commitIndex has risen.
     Commit {
@@ -141,7 +141,7 @@ pub enum Claim {
         /// The owner of the disk.
         server: ServerId,
         /// What was written.
-        what: Written,
+        what: DiskWriteKind,
         /// Whether the disk reports writes as durable before they are.
         lies: bool,
     },
@@ -202,7 +202,7 @@ pub enum Claim {
 /// Why a server changed its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "why", rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Because {
+pub enum RoleChangeCause {
     /// The server saw a term higher than its own (§5.1).
     HigherTerm {
         /// The higher term.
@@ -242,7 +242,7 @@ pub enum Because {
 /// What happened to a range of log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Fate {
+pub enum EntryOutcome {
     /// The entries were appended.
     Stored,
     /// The log already had the entries.
@@ -260,7 +260,7 @@ pub enum Fate {
 /// The content of a disk write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "of", rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Written {
+pub enum DiskWriteKind {
     /// Log entries.
     Log {
         /// The log's last index after the write.

@@ -1,15 +1,15 @@
 //! Sentences for a leader that advances its commitIndex (§5.3, §5.4.2).
 
-use super::claim::Claim;
-use super::draft::{Draft, draft};
-use super::guards::{find_broken, of};
-use super::kind::Kind;
-use super::quorums::{self, share};
-use super::scene::{Scene, change_of};
-use super::words::entries;
-use super::written::command_before;
+use super::claim::SentenceClaim;
+use super::event_category::EventCategory;
+use super::formatting::entries;
+use super::guards::{find_broken, find_guard};
+use super::quorums::{self, describe_share};
+use super::sentence_builder::{SentenceBuilder, draft};
+use super::trace_context::{TraceContext, change_of};
+use super::written_entries::command_before;
 use crate::i18n::say;
-use crate::raft::{RoleName, Rule, ServerId, Value, quorum};
+use crate::raft::{GuardValue, RoleName, Rule, ServerId, quorum};
 use crate::sim::Event;
 
 /// Whether a leader's commitIndex rises in this event.
@@ -19,27 +19,28 @@ pub(super) fn commits(event: &Event) -> bool {
 }
 
 /// Describes which entries the leader commits, and on which servers it counted them.
-pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft {
+pub(super) fn describe_commit(event: &Event, leader: ServerId, scene: TraceContext) -> SentenceBuilder {
     let (before, after) = change_of(event);
     let index = after.commit;
     let configuration = before.configuration;
-    let rise = Claim::Commit { server: leader, from: before.commit, to: index };
+    let rise = SentenceClaim::Commit { server: leader, from: before.commit, to: index };
 
     if let Some(guard) = find_broken(event, Rule::CommitAfterQuorum) {
-        let counted = if let Value::Index(stored) = guard.left { stored } else { before.commit };
+        let counted = if let GuardValue::Index(stored) = guard.left { stored } else { before.commit };
         let entries = entries(before.commit.max(counted).next(), index);
         let text = say!("event-commits-early", leader, entries);
-        return draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]);
+        return draft(EventCategory::Commit, &["§5.3", "§5.4.2"], text).at_index(index).claim([rise]);
     }
 
-    let quorums::Copies { on, complete, assumed } = quorums::acknowledged(scene, event, leader, index);
+    let quorums::CountedReplicas { on, complete, assumed } =
+        quorums::count_replicas(scene, event, leader, index);
     let single = before.commit.next() == index;
     let entries = match single.then(|| command_before(event, index, scene)).flatten() {
         Some((_, command)) => say!("event-command-at", command, index),
         None => entries(before.commit.next(), index),
     };
 
-    let off = |rule| of(event, rule).is_some_and(|guard| !guard.on);
+    let off = |rule| find_guard(event, rule).is_some_and(|guard| !guard.on);
     let mut counted = configuration.all_voters();
     if off(Rule::LearnersNotCounted) {
         counted = counted.or(configuration.members());
@@ -52,10 +53,18 @@ pub(super) fn committed(event: &Event, leader: ServerId, scene: Scene) -> Draft 
 
     // Report the leader's count: with a rule off, a counted server may lack the entry.
     let text = if complete || majority {
-        say!("event-commits", leader, entries, on, share = share(&configuration, on), majority, assumed)
+        say!(
+            "event-commits",
+            leader,
+            entries,
+            on,
+            share = describe_share(&configuration, on),
+            majority,
+            assumed
+        )
     } else {
         say!("event-commits-somehow", leader, entries)
     };
-    let copies = complete.then_some(Claim::Copies { leader, index, on, majority });
-    draft(Kind::Commit, &["§5.3", "§5.4.2"], text).at(index).claim([rise]).claim(copies)
+    let copies = complete.then_some(SentenceClaim::Copies { leader, index, on, majority });
+    draft(EventCategory::Commit, &["§5.3", "§5.4.2"], text).at_index(index).claim([rise]).claim(copies)
 }

@@ -1,16 +1,16 @@
 //! Describes guards, the recorded checks of Raft's rules, and finds the one that decided an event's outcome.
 
-use super::rule_words::{self, anyway, refusal};
-use crate::i18n::{Arg, Said, say};
+use super::rule_clauses::{self, effect_of_rule_off, refusal};
+use crate::i18n::{LocalizedText, TextArgument, say};
 use crate::raft::{Guard, Rule};
 use crate::sim::Event;
 
 /// Describes the two values that a guard compared, and the consequence, as a clause without a full stop.
 #[must_use]
-pub fn because(guard: &Guard) -> String {
+pub fn describe_guard(guard: &Guard) -> String {
     let reason = reason(guard);
     let text = if guard.broken() {
-        say!("why-passed-anyway", reason, then = anyway(guard))
+        say!("why-passed-anyway", reason, then = effect_of_rule_off(guard))
     } else if guard.refused() {
         say!("why-refused", reason, then = refusal(guard))
     } else {
@@ -21,13 +21,13 @@ pub fn because(guard: &Guard) -> String {
 
 /// Describes what a guard compared, as a clause that leaves out the consequence.
 #[must_use]
-pub fn reason(guard: &Guard) -> Said {
-    rule_words::reason(guard)
+pub fn reason(guard: &Guard) -> LocalizedText {
+    rule_clauses::reason(guard)
 }
 
 /// Returns the catalogue selector for a vote's outcome, and the reason. "anyway" means that the vote was
 /// granted only because a rule is off.
-pub(super) fn verdict(guard: Option<&Guard>) -> (&'static str, Arg) {
+pub(super) fn vote_outcome(guard: Option<&Guard>) -> (&'static str, TextArgument) {
     let Some(guard) = guard else { return ("unexplained", "".into()) };
     let outcome = if guard.refused() {
         "refused"
@@ -45,33 +45,36 @@ pub(super) fn verdict(guard: Option<&Guard>) -> (&'static str, Arg) {
 /// precedence over one that decides a detail.
 #[must_use]
 pub fn decided_by(event: &Event) -> Option<Rule> {
-    deciding(event).map(|guard| guard.rule)
+    deciding_guard(event).map(|guard| guard.rule)
 }
 
 /// Whether `rule` is the one that [`decided_by`] returns, or mattered just as much.
 #[must_use]
 pub fn decides(event: &Event, rule: Rule) -> bool {
-    let Some(best) = deciding(event) else { return false };
+    let Some(best) = deciding_guard(event) else { return false };
     event.guards.iter().any(|guard| {
-        guard.rule == rule && counts(guard) && guard.on == best.on && weight(rule) == weight(best.rule)
+        guard.rule == rule
+            && affects_outcome(guard)
+            && guard.on == best.on
+            && precedence(rule) == precedence(best.rule)
     })
 }
 
 /// Returns the guard of the rule that [`decided_by`] names.
-pub(super) fn deciding(event: &Event) -> Option<&Guard> {
-    let candidates = event.guards.iter().filter(|guard| counts(guard));
-    candidates.min_by_key(|guard| (!guard.broken(), weight(guard.rule)))
+pub(super) fn deciding_guard(event: &Event) -> Option<&Guard> {
+    let candidates = event.guards.iter().filter(|guard| affects_outcome(guard));
+    candidates.min_by_key(|guard| (!guard.broken(), precedence(guard.rule)))
 }
 
 /// Whether the guard could have changed the event's outcome. Randomising a timeout and keeping a vote happen
 /// all the time, so they count only when their rule is off.
-fn counts(guard: &Guard) -> bool {
+fn affects_outcome(guard: &Guard) -> bool {
     let ordinary = matches!(guard.rule, Rule::RandomisedTimeouts | Rule::VoteKeptWithinTerm);
     guard.broken() || (guard.refused() && !ordinary)
 }
 
 /// Ranks the rules of one event: the lowest number explains the outcome best.
-fn weight(rule: Rule) -> u8 {
+fn precedence(rule: Rule) -> u8 {
     use Rule::*;
     match rule {
         // Rules that reject a whole message or request.
@@ -137,21 +140,21 @@ fn weight(rule: Rule) -> u8 {
 }
 
 /// Returns the event's first guard for `rule`, if the rule was evaluated.
-pub(super) fn of(event: &Event, rule: Rule) -> Option<&Guard> {
+pub(super) fn find_guard(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule)
 }
 
 /// Returns the event's first guard for `rule`, if it passed only because the rule is off.
 pub(super) fn find_broken(event: &Event, rule: Rule) -> Option<&Guard> {
-    of(event, rule).filter(|guard| guard.broken())
+    find_guard(event, rule).filter(|guard| guard.broken())
 }
 
 /// Returns a guard for `rule` that passed, because its condition held or the rule is off.
-pub(super) fn passed(event: &Event, rule: Rule) -> Option<&Guard> {
+pub(super) fn find_passed(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule && !guard.refused())
 }
 
 /// Returns a guard for `rule` that refused: the rule is on, and its condition did not hold.
-pub(super) fn refused(event: &Event, rule: Rule) -> Option<&Guard> {
+pub(super) fn find_refused(event: &Event, rule: Rule) -> Option<&Guard> {
     event.guards.iter().find(|guard| guard.rule == rule && guard.refused())
 }

@@ -1,63 +1,66 @@
 //! Describes a run in natural language: a sentence for each event, the values that each guard compared, and
 //! the reasons for votes and commits.
 //!
-//! Each sentence comes with the facts that it states, as data ([`Claim`]). `tests/storms/claims.rs` checks
+//! Each sentence comes with the facts that it states, as data ([`SentenceClaim`]). `tests/storms/sentence_claims.rs` checks
 //! them against the run.
 //!
 //! **Text never influences a run.** It is generated from events on demand, and no digest, recording or check
 //! depends on it.
 
 mod actions;
-mod append;
+mod append_entries;
 mod claim;
 mod client;
+mod cluster_problem;
 mod commit;
-mod compare;
 mod disk;
-mod draft;
-mod filter;
+mod election_forecast;
+mod election_groups;
+mod event_category;
+mod event_filter;
+mod formatting;
 mod guards;
-mod guests;
-mod kind;
-mod matters;
+mod guest_steps;
+mod key_events;
 mod phrases;
 mod quorums;
-mod roles;
-mod rule_words;
-mod scene;
+mod reasons;
+mod replay_status;
+mod role_changes;
+mod rule_clauses;
+mod run_differences;
 mod sentence;
+mod sentence_builder;
 mod side_effects;
-mod situation;
 mod snapshots;
-mod split;
-mod standing;
-mod story;
+mod split_vote;
 mod terms;
 mod timers;
+mod trace_context;
 mod votes;
-mod what_if;
-mod why;
-mod words;
-mod written;
+mod written_entries;
 
-pub use actions::load;
-pub use claim::{Because, Claim, Fate, Written};
-pub use compare::difference;
-pub use filter::Filter;
-pub use guards::{because, decided_by, decides, reason};
-pub use kind::Kind;
-pub use matters::{Headline, headline, is_headline, is_repeated_refusal, is_routine, matters};
-pub use phrases::{action_message, option_value, phrase};
-pub use scene::Scene;
-pub use sentence::{About, Sentence, sentence};
-pub use situation::{Situation, situation};
+pub use actions::describe_workload;
+pub use claim::{DiskWriteKind, EntryOutcome, RoleChangeCause, SentenceClaim};
+pub use cluster_problem::{ClusterProblem, situation};
 #[doc(hidden)]
-pub use situation::{can_reach, reached};
-pub use split::split_term;
-pub use standing::standing;
-pub use story::{StoryItem, election_of, fold_elections};
-pub use what_if::{Ballot, Verdict, ballot, would_vote};
-pub(crate) use why::all_absent;
-pub use why::{Vote, absent, who_believes, why_not_committed, why_vote};
-pub use words::{duration, list, members, rules_off, span, split_headline};
-pub(crate) use written::written;
+pub use cluster_problem::{can_reach, reached};
+pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
+pub use election_groups::{KeyEventGroup, election_of, fold_elections};
+pub use event_category::EventCategory;
+pub use event_filter::EventFilter;
+pub use formatting::{duration, list, members, rules_off, span, split_headline};
+pub use guards::{decided_by, decides, describe_guard, reason};
+pub use key_events::{LatestHeadline, headline, is_headline, is_key_event, is_repeated_refusal, is_routine};
+pub use phrases::{action_message, option_value, phrase};
+pub(crate) use reasons::all_absent;
+pub use reasons::{VoteExplanation, absent, who_believes, why_not_committed, why_vote};
+pub use replay_status::describe_replay_status;
+pub use run_differences::difference;
+pub use sentence::{EventSentence, SentenceSubject, sentence};
+pub use split_vote::split_term;
+pub use trace_context::TraceContext;
+pub(crate) use written_entries::written_entry;
+
+#[doc(hidden)]
+pub use crate::compat::explain::*;

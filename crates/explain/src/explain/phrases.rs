@@ -1,18 +1,18 @@
 //! Short phrases for actions and messages, and sentences for dropped and queued messages.
 
-use super::draft::{Draft, draft};
-use super::kind::Kind;
-use super::words::{command, entries, members, request, rules_off, span};
-use crate::i18n::{Arg, Said, all, say};
+use super::event_category::EventCategory;
+use super::formatting::{command, entries, members, request, rules_off, span};
+use super::sentence_builder::{SentenceBuilder, draft};
+use crate::i18n::{LocalizedText, TextArgument, all, say};
 use crate::raft::{
-    Body, Change, Configuration, Entries, Index, Message, MessageProtocol, ReadMode, Rules, ServerId,
-    ServerSet, Timer,
+    ConfigChange, Configuration, Entries, Index, Message, MessageBody, MessageProtocol, ReadMode, Rules,
+    ServerId, ServerSet, Timer,
 };
-use crate::sim::options::{Field, Row};
-use crate::sim::{Action, Content, Cuts, DropReason, Fault, Options, PacketName};
+use crate::sim::options::{OptionField, OptionSpec};
+use crate::sim::{Action, CutLinks, DropReason, PacketContent, PacketName, ScheduledFault, SimOptions};
 
 /// The links that work in a cluster of that size: "S1–S2", "S1→S3"; an arrow where the other direction is cut.
-pub(super) fn links(cuts: &Cuts, servers: u8) -> Vec<String> {
+pub(super) fn working_links(cuts: &CutLinks, servers: u8) -> Vec<String> {
     let hears = |to: ServerId, from: ServerId| !cuts[from.slot()].contains(to);
     let pairs = ServerId::first(servers).flat_map(|a| ServerId::first(servers).map(move |b| (a, b)));
     let links = pairs.filter(|(a, b)| a < b).filter_map(|(a, b)| match (hears(b, a), hears(a, b)) {
@@ -25,7 +25,7 @@ pub(super) fn links(cuts: &Cuts, servers: u8) -> Vec<String> {
 }
 
 /// The catalogue selector for an action's wording: "done", "schedule", or "ask" for the imperative.
-pub(super) type By = &'static str;
+pub(super) type PhraseForm = &'static str;
 
 /// Returns an action in the imperative: "crash S1".
 #[must_use]
@@ -36,12 +36,12 @@ pub fn phrase(action: &Action) -> String {
 /// Like [`phrase`], but not formatted yet, so that the caller can choose how servers are named.
 #[doc(hidden)]
 #[must_use]
-pub fn action_message(action: &Action) -> Said {
-    deed(action, "ask")
+pub fn action_message(action: &Action) -> LocalizedText {
+    action_phrase(action, "ask")
 }
 
 /// Returns an action's phrase: "S1 crashes". It names no actor, since users, lessons and recordings all act.
-pub(super) fn deed(action: &Action, by: By) -> Said {
+pub(super) fn action_phrase(action: &Action, by: PhraseForm) -> LocalizedText {
     match action {
         Action::Crash { server } => say!("deed-crash", by, server = *server),
         Action::Restart { server } => say!("deed-restart", by, server = *server),
@@ -64,11 +64,11 @@ pub(super) fn deed(action: &Action, by: By) -> Said {
                 by,
                 server = *server,
                 how,
-                time = fsync.map_or(Arg::Time(0), |range| span(range).into())
+                time = fsync.map_or(TextArgument::Time(0), |range| span(range).into())
             )
         }
         Action::StallDisk { server, for_us } => {
-            say!("deed-stall-disk", by, server = *server, time = Arg::Time(*for_us))
+            say!("deed-stall-disk", by, server = *server, time = TextArgument::Time(*for_us))
         }
         Action::Fire { server, timer } => {
             let timer = say!("deed-timer", timer = timer_name(*timer));
@@ -86,13 +86,13 @@ pub(super) fn deed(action: &Action, by: By) -> Said {
             say!("deed-mislead", by, leader = *leader, follower = *follower, next = *next)
         }
         Action::Transfer { to, .. } => say!("deed-transfer", by, to = *to),
-        Action::Change { change, .. } => say!("deed-change", by, change = wanted(change)),
-        _ => of_network(action, by).unwrap_or_else(|| of_world(action, by)),
+        Action::Change { change, .. } => say!("deed-change", by, change = change_phrase(change)),
+        _ => network_action_phrase(action, by).unwrap_or_else(|| global_action_phrase(action, by)),
     }
 }
 
 /// Returns the phrase for an action on messages or links, or `None` for any other action.
-fn of_network(action: &Action, by: By) -> Option<Said> {
+fn network_action_phrase(action: &Action, by: PhraseForm) -> Option<LocalizedText> {
     Some(match action {
         Action::Send { from, to, empty: true } => say!("deed-send-heartbeat", by, from = *from, to = *to),
         Action::Send { from, to, .. } => say!("deed-send", by, from = *from, to = *to),
@@ -119,15 +119,15 @@ fn of_network(action: &Action, by: By) -> Option<Said> {
 }
 
 /// Returns the phrase for an action that affects the whole run.
-fn of_world(action: &Action, by: By) -> Said {
+fn global_action_phrase(action: &Action, by: PhraseForm) -> LocalizedText {
     match action {
         Action::Schedule { fault, every_us: 0, .. } => {
             say!("deed-schedule-end", by, fault = fault.to_string())
         }
         Action::Schedule { fault, every_us, for_us } => {
-            let (fault, every) = (happens(*fault), Arg::Time(*every_us));
+            let (fault, every) = (fault_phrase(*fault), TextArgument::Time(*every_us));
             match for_us {
-                Some(us) => say!("deed-schedule-for", by, fault, every, time = Arg::Time(*us)),
+                Some(us) => say!("deed-schedule-for", by, fault, every, time = TextArgument::Time(*us)),
                 None => say!("deed-schedule", by, fault, every),
             }
         }
@@ -144,37 +144,37 @@ fn of_world(action: &Action, by: By) -> Said {
 
 /// The value of an option, with its unit.
 #[must_use]
-pub fn option_value(row: &Row, options: &mut Options) -> Arg {
+pub fn option_value(row: &OptionSpec, options: &mut SimOptions) -> TextArgument {
     match row.field {
-        Field::Flag(of) => if *of(options) { "on" } else { "off" }.into(),
-        Field::Count(of) => Arg::from(*of(options)),
-        Field::Share(of) => format!("{}%", percent(*of(options))).into(),
-        Field::Time(of) => Arg::Time(*of(options)),
-        Field::Range(of) => span(*of(options)).into(),
-        Field::Choice(of) => of(options).name().into(),
+        OptionField::Flag(of) => if *of(options) { "on" } else { "off" }.into(),
+        OptionField::Count(of) => TextArgument::from(*of(options)),
+        OptionField::Share(of) => format!("{}%", percent(*of(options))).into(),
+        OptionField::Time(of) => TextArgument::Time(*of(options)),
+        OptionField::Range(of) => span(*of(options)).into(),
+        OptionField::Choice(of) => of(options).name().into(),
     }
 }
 
 /// Returns the phrase for a scheduled fault.
-fn happens(fault: Fault) -> Said {
+fn fault_phrase(fault: ScheduledFault) -> LocalizedText {
     let preset = match fault {
-        Fault::Links(preset) => preset.title().into(),
-        _ => Arg::from(""),
+        ScheduledFault::Links(preset) => preset.title().into(),
+        _ => TextArgument::from(""),
     };
     say!("deed-fault", fault = fault.name(), preset)
 }
 
 /// Returns a configuration change in the imperative.
-fn wanted(change: &Change) -> Said {
+fn change_phrase(change: &ConfigChange) -> LocalizedText {
     match change {
-        Change::Add(server) => say!("deed-change-add", server = *server),
-        Change::Learner(server) => say!("deed-change-learner", server = *server),
-        Change::Remove(server) => say!("deed-change-remove", server = *server),
-        Change::Joint { voters, learners, .. } => {
+        ConfigChange::Add(server) => say!("deed-change-add", server = *server),
+        ConfigChange::Learner(server) => say!("deed-change-learner", server = *server),
+        ConfigChange::Remove(server) => say!("deed-change-remove", server = *server),
+        ConfigChange::Joint { voters, learners, .. } => {
             let next = Configuration { learners: *learners, ..Configuration::of(*voters) };
             say!("deed-change-joint", members = members(&next))
         }
-        Change::Leave => say!("deed-change-leave"),
+        ConfigChange::Leave => say!("deed-change-leave"),
     }
 }
 
@@ -191,7 +191,7 @@ fn timer_name(timer: Timer) -> &'static str {
 }
 
 /// How fast a clock is: "10% fast", "0.5% slow".
-fn speed(ppm: i32) -> Said {
+fn speed(ppm: i32) -> LocalizedText {
     let speed = match ppm {
         0 => "right",
         1.. => "fast",
@@ -209,65 +209,70 @@ pub(super) fn percent(ppm: u32) -> String {
 }
 
 /// Describes a dropped message.
-pub(super) fn dropped(name: PacketName, content: &Content, reason: DropReason) -> Draft {
+pub(super) fn describe_drop(
+    name: PacketName,
+    content: &PacketContent,
+    reason: DropReason,
+) -> SentenceBuilder {
     let why = match reason {
         DropReason::Lost => "lost",
         DropReason::Cut => "cut",
         DropReason::Down => "down",
         DropReason::ByHand => "byHand",
     };
-    let text = say!("deed-dropped", reason = why, from = name.from, what = noun(content), to = name.to);
+    let text =
+        say!("deed-dropped", reason = why, from = name.from, what = packet_phrase(content), to = name.to);
     // Cite the section on retries: after a crash (§5.5), or after a missing reply (§5.1).
     let section = if reason == DropReason::Down { "§5.5" } else { "§5.1" };
-    let lost = draft(Kind::Network, &[section], text);
+    let lost = draft(EventCategory::Network, &[section], text);
     match content {
-        Content::Request { .. } => lost.and(say!("deed-awaits-timeout", client = name.from)).also("§8"),
+        PacketContent::Request { .. } => lost.and(say!("deed-awaits-timeout", client = name.from)).cite("§8"),
         _ => lost,
     }
 }
 
 /// Describes a message that is queued at a paused server.
-pub(super) fn queued(name: PacketName, content: &Content) -> Draft {
-    let text = say!("deed-queued", from = name.from, what = noun(content), to = name.to);
-    draft(Kind::Network, &["§5.1"], text)
+pub(super) fn describe_queued(name: PacketName, content: &PacketContent) -> SentenceBuilder {
+    let text = say!("deed-queued", from = name.from, what = packet_phrase(content), to = name.to);
+    draft(EventCategory::Network, &["§5.1"], text)
 }
 
 /// Returns a noun phrase for a message.
-pub(super) fn noun(content: &Content) -> Said {
+pub(super) fn packet_phrase(content: &PacketContent) -> LocalizedText {
     match content {
-        Content::Request { op, mode, .. } => request(op, *mode),
-        Content::Response { .. } => say!("deed-message", kind = "response", term = 0_u64),
-        Content::Raft(message) => noun_of(message),
+        PacketContent::Request { op, mode, .. } => request(op, *mode),
+        PacketContent::Response { .. } => say!("deed-message", kind = "response", term = 0_u64),
+        PacketContent::Raft(message) => message_phrase(message),
     }
 }
 
-fn noun_of(message: &Message) -> Said {
+fn message_phrase(message: &Message) -> LocalizedText {
     let (kind, term) = match &message.body {
-        Body::AppendEntries { prev_index, entries: some, .. } if !some.is_empty() => {
-            return carried(*prev_index, some);
+        MessageBody::AppendEntries { prev_index, entries: some, .. } if !some.is_empty() => {
+            return append_entries_phrase(*prev_index, some);
         }
-        Body::InstallSnapshot { last_index, .. } => {
+        MessageBody::InstallSnapshot { last_index, .. } => {
             return say!("deed-message-snapshot", index = *last_index);
         }
-        Body::RequestVote { .. } => ("requestVote", message.term),
-        Body::RequestVoteReply { granted: true, .. } => ("vote", message.term),
-        Body::RequestVoteReply { .. } => ("refusal", message.term),
-        Body::AppendEntries { .. } => ("heartbeat", message.term),
-        Body::AppendEntriesReply { .. } => ("appendEntriesReply", message.term),
-        Body::PreVote { asked, .. } => ("preVote", *asked),
-        Body::PreVoteReply { asked, granted: true } => ("preVoteGranted", *asked),
-        Body::PreVoteReply { asked, .. } => ("preVoteRefused", *asked),
-        Body::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
-        Body::TimeoutNow => ("timeoutNow", message.term),
-        Body::ReadIndex { .. } => ("readIndex", message.term),
+        MessageBody::RequestVote { .. } => ("requestVote", message.term),
+        MessageBody::RequestVoteReply { granted: true, .. } => ("vote", message.term),
+        MessageBody::RequestVoteReply { .. } => ("refusal", message.term),
+        MessageBody::AppendEntries { .. } => ("heartbeat", message.term),
+        MessageBody::AppendEntriesReply { .. } => ("appendEntriesReply", message.term),
+        MessageBody::PreVote { asked, .. } => ("preVote", *asked),
+        MessageBody::PreVoteReply { asked, granted: true } => ("preVoteGranted", *asked),
+        MessageBody::PreVoteReply { asked, .. } => ("preVoteRefused", *asked),
+        MessageBody::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
+        MessageBody::TimeoutNow => ("timeoutNow", message.term),
+        MessageBody::ReadIndex { .. } => ("readIndex", message.term),
         _ if message.protocol() == MessageProtocol::Unknown => ("unknown", message.term),
-        Body::ReadIndexReply { .. } => ("readIndexReply", message.term),
+        MessageBody::ReadIndexReply { .. } => ("readIndexReply", message.term),
     };
     say!("deed-message", kind, term)
 }
 
 /// Returns the phrase for an AppendEntries, with the range of its entries.
-fn carried(prev: Index, some: &Entries) -> Said {
+fn append_entries_phrase(prev: Index, some: &Entries) -> LocalizedText {
     let entries = entries(prev.next(), Index(prev.0 + some.len() as u64));
     say!("deed-message-append", entries)
 }

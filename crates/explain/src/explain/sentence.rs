@@ -1,33 +1,36 @@
 //! Turns an event into a sentence. [`sentence()`] picks the module that describes each kind of event.
 
-use super::claim::Claim;
-use super::draft::{Draft, draft};
-use super::guards::deciding;
-use super::kind::Kind;
-use super::scene::Scene;
-use super::{actions, append, client, commit, disk, guests, phrases, side_effects, snapshots, timers, votes};
-use crate::i18n::{Said, say};
-use crate::raft::{Body, Index, Message, ServerId, ServerSet};
-use crate::sim::{Content, Event, EventId, PacketName, What};
+use super::claim::SentenceClaim;
+use super::event_category::EventCategory;
+use super::guards::deciding_guard;
+use super::sentence_builder::{SentenceBuilder, draft};
+use super::trace_context::TraceContext;
+use super::{
+    actions, append_entries, client, commit, disk, guest_steps, phrases, side_effects, snapshots, timers,
+    votes,
+};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, Message, MessageBody, ServerId, ServerSet};
+use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName};
 use serde::Serialize;
 use std::fmt;
 
 /// The description of an event, with its citations and the facts that it states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Sentence {
+pub struct EventSentence {
     /// The sentence, without sections and without a full stop.
-    pub text: Said,
+    pub text: LocalizedText,
     /// The cited sections of the Raft paper (§) or the dissertation (D).
     pub sections: Vec<&'static str>,
     /// The event's category, for filtering.
-    pub kind: Kind,
+    pub kind: EventCategory,
     /// The servers that the event concerns.
     pub servers: ServerSet,
     /// The event, server, message and entry that the sentence refers to.
-    pub about: About,
+    pub about: SentenceSubject,
     /// The facts that the text states.
-    pub claims: Vec<Claim>,
+    pub claims: Vec<SentenceClaim>,
     /// Whether the event is an action, of a person or of a schedule.
     #[serde(skip)]
     pub acted: bool,
@@ -42,7 +45,7 @@ pub struct Sentence {
 /// The objects that a sentence refers to. A click on the sentence selects them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct About {
+pub struct SentenceSubject {
     /// The event.
     pub event: EventId,
     /// The server at which the event happened.
@@ -53,7 +56,7 @@ pub struct About {
     pub index: Option<Index>,
 }
 
-impl Sentence {
+impl EventSentence {
     /// Returns the cited sections as text, such as "§5.2, §5.4.1". Empty if there are none.
     #[must_use]
     pub fn citation(&self) -> String {
@@ -61,7 +64,7 @@ impl Sentence {
     }
 }
 
-impl fmt::Display for Sentence {
+impl fmt::Display for EventSentence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.text.fmt(f)?;
         if !self.sections.is_empty() {
@@ -73,8 +76,8 @@ impl fmt::Display for Sentence {
 
 /// Describes an event.
 #[must_use]
-pub fn sentence(event: &Event, scene: Scene) -> Sentence {
-    let draft = guests::step(event).unwrap_or_else(|| own_step(event, scene));
+pub fn sentence(event: &Event, scene: TraceContext) -> EventSentence {
+    let draft = guest_steps::describe_step(event).unwrap_or_else(|| describe_event(event, scene));
 
     // A rule may cite several sections in one string. Cite each once.
     let mut sections: Vec<&'static str> = Vec::new();
@@ -84,18 +87,18 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
         }
     }
 
-    Sentence {
-        servers: concerned(event, &draft.text),
+    EventSentence {
+        servers: concerned_servers(event, &draft.text),
         text: draft.text,
         sections,
         kind: draft.kind,
         claims: draft.claims,
-        acted: matches!(event.what, What::Acted { .. }),
+        acted: matches!(event.what, EventKind::Acted { .. }),
         submitted: client::is_step_of_submitted(event, scene),
         commits: event.change.is_some() && commit::commits(event),
-        about: About {
+        about: SentenceSubject {
             event: event.id,
-            server: event.server.or_else(|| acted_on(event).iter().next()),
+            server: event.server.or_else(|| action_targets(event).iter().next()),
             message: message_of(event),
             index: draft.index,
         },
@@ -103,24 +106,28 @@ pub fn sentence(event: &Event, scene: Scene) -> Sentence {
 }
 
 /// Describes an event of the built-in Raft or the simulator, with reasons and side effects.
-fn own_step(event: &Event, scene: Scene) -> Draft {
+fn describe_event(event: &Event, scene: TraceContext) -> SentenceBuilder {
     let mut draft = match &event.what {
-        What::Acted { action, refused } => actions::acted(event, action, refused.as_ref(), scene),
-        What::Fired { timer } => timers::fired(event, *timer, scene),
-        What::Delivered { message, content } => match content {
-            Content::Raft(rpc) => delivered(event, rpc, scene),
-            Content::Request { op, mode, .. } => client::asked(event, *message, op, *mode),
-            Content::Response { answer, .. } => client::answered(event, *message, answer, scene),
+        EventKind::Acted { action, refused } => {
+            actions::describe_action(event, action, refused.as_ref(), scene)
+        }
+        EventKind::Fired { timer } => timers::describe_timeout(event, *timer, scene),
+        EventKind::Delivered { message, content } => match content {
+            PacketContent::Raft(rpc) => describe_delivery(event, rpc, scene),
+            PacketContent::Request { op, mode, .. } => client::describe_request(event, *message, op, *mode),
+            PacketContent::Response { answer, .. } => {
+                client::describe_response(event, *message, answer, scene)
+            }
         },
-        What::Dropped { message, content, reason } => phrases::dropped(*message, content, *reason),
-        What::Queued { message, content } => phrases::queued(*message, content),
-        What::Synced { .. } => disk::synced(event, scene),
-        What::Woke { client, timed_out, .. } => client::woke(event, *client, *timed_out),
-        What::Ticked { client } => client::ticked(event, *client),
+        EventKind::Dropped { message, content, reason } => phrases::describe_drop(*message, content, *reason),
+        EventKind::Queued { message, content } => phrases::describe_queued(*message, content),
+        EventKind::Synced { .. } => disk::describe_sync(event, scene),
+        EventKind::Woke { client, timed_out, .. } => client::describe_wakeup(event, *client, *timed_out),
+        EventKind::Ticked { client } => client::describe_workload_tick(event, *client),
     };
 
     side_effects::add(&mut draft, event, scene);
-    if let Some(guard) = deciding(event).filter(|guard| guard.broken()) {
+    if let Some(guard) = deciding_guard(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
         draft.sections.push(guard.rule.section());
     }
@@ -128,41 +135,49 @@ fn own_step(event: &Event, scene: Scene) -> Draft {
 }
 
 /// Describes the delivery of a message from one server to another.
-fn delivered(event: &Event, message: &Message, scene: Scene) -> Draft {
+fn describe_delivery(event: &Event, message: &Message, scene: TraceContext) -> SentenceBuilder {
     // The simulator records a state change for every delivery, but a constructed event may lack one.
     if event.change.is_none() {
-        return draft(Kind::Election, &[], say!("event-bare"));
+        return draft(EventCategory::Election, &[], say!("event-bare"));
     }
 
     match &message.body {
-        Body::RequestVote { .. } => votes::asked(event, message, scene),
-        Body::RequestVoteReply { asked, granted } => votes::came(event, message, *asked, *granted, scene),
-        Body::PreVote { asked, .. } => votes::would_be_asked(event, message, *asked, scene),
-        Body::PreVoteReply { asked, granted } => {
-            votes::would_be_came(event, message, *asked, *granted, scene)
+        MessageBody::RequestVote { .. } => votes::describe_request(event, message, scene),
+        MessageBody::RequestVoteReply { asked, granted } => {
+            votes::describe_reply(event, message, *asked, *granted, scene)
         }
-        Body::TimeoutNow => votes::told_to_stand(event, message, scene),
-        Body::ReadIndex { .. } => client::index_asked(event, message),
-        Body::ReadIndexReply { asked, index, .. } => client::index_came(event, message, *asked, *index),
-        Body::AppendEntries { prev_index, entries, .. } => {
+        MessageBody::PreVote { asked, .. } => votes::describe_pre_vote_request(event, message, *asked, scene),
+        MessageBody::PreVoteReply { asked, granted } => {
+            votes::describe_pre_vote_reply(event, message, *asked, *granted, scene)
+        }
+        MessageBody::TimeoutNow => votes::describe_timeout_now(event, message, scene),
+        MessageBody::ReadIndex { .. } => client::describe_read_index_request(event, message),
+        MessageBody::ReadIndexReply { asked, index, .. } => {
+            client::describe_read_index_reply(event, message, *asked, *index)
+        }
+        MessageBody::AppendEntries { prev_index, entries, .. } => {
             let last = Index(prev_index.0 + entries.len() as u64);
-            append::came(event, message, *prev_index, last, scene)
+            append_entries::describe_request(event, message, *prev_index, last, scene)
         }
-        Body::InstallSnapshot { .. } => snapshots::came(event, message),
-        Body::AppendEntriesReply { .. } | Body::InstallSnapshotReply { .. } if commit::commits(event) => {
-            commit::committed(event, message.to, scene)
+        MessageBody::InstallSnapshot { .. } => snapshots::describe_request(event, message),
+        MessageBody::AppendEntriesReply { .. } | MessageBody::InstallSnapshotReply { .. }
+            if commit::commits(event) =>
+        {
+            commit::describe_commit(event, message.to, scene)
         }
-        Body::AppendEntriesReply { asked, outcome, .. } => append::answered(event, message, *asked, *outcome),
-        Body::InstallSnapshotReply { asked, last_index, outcome, .. } => {
-            snapshots::answered(event, message, *asked, *last_index, *outcome)
+        MessageBody::AppendEntriesReply { asked, outcome, .. } => {
+            append_entries::describe_reply(event, message, *asked, *outcome)
+        }
+        MessageBody::InstallSnapshotReply { asked, last_index, outcome, .. } => {
+            snapshots::describe_reply(event, message, *asked, *last_index, *outcome)
         }
     }
 }
 
 /// Returns the servers that an event concerns: its own, the endpoints of its message, an action's targets,
 /// and those named in `text`. Recipients of a broadcast count only if the text names them.
-fn concerned(event: &Event, text: &Said) -> ServerSet {
-    let mut servers = acted_on(event);
+fn concerned_servers(event: &Event, text: &LocalizedText) -> ServerSet {
+    let mut servers = action_targets(event);
     if let Some(server) = event.server {
         servers.insert(server);
     }
@@ -180,19 +195,19 @@ fn concerned(event: &Event, text: &Said) -> ServerSet {
     servers
 }
 
-fn acted_on(event: &Event) -> ServerSet {
+fn action_targets(event: &Event) -> ServerSet {
     match &event.what {
-        What::Acted { action, .. } => phrases::servers_of(action),
+        EventKind::Acted { action, .. } => phrases::servers_of(action),
         _ => ServerSet::EMPTY,
     }
 }
 
 fn message_of(event: &Event) -> Option<PacketName> {
     match &event.what {
-        What::Delivered { message, .. } | What::Dropped { message, .. } | What::Queued { message, .. } => {
-            Some(*message)
-        }
-        What::Acted { action, .. } => phrases::message_of(action),
+        EventKind::Delivered { message, .. }
+        | EventKind::Dropped { message, .. }
+        | EventKind::Queued { message, .. } => Some(*message),
+        EventKind::Acted { action, .. } => phrases::message_of(action),
         _ => None,
     }
 }

@@ -1,90 +1,95 @@
 //! Sentences for InstallSnapshot requests and replies (§7).
 
-use super::append::{asks_again, leads_no_more, stale_refusal};
-use super::claim::Claim;
-use super::draft::{Draft, bare, does, draft};
-use super::guards::{of, refused};
-use super::kind::Kind;
-use super::roles::{gives_up, role_change};
-use super::scene::change_of;
-use super::terms::{leads_itself, only_a_term, stale_reply};
-use crate::i18n::{Arg, say};
-use crate::raft::{Body, Index, Message, RoleName, Rule, SnapshotOutcome, Term};
+use super::append_entries::{describe_reply_to_former_leader, describe_stale_rejection, retries};
+use super::claim::SentenceClaim;
+use super::event_category::EventCategory;
+use super::guards::{find_guard, find_refused};
+use super::role_changes::{role_change, step_down_clause};
+use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence, join_clauses};
+use super::terms::{describe_higher_term, describe_rival_leader, describe_stale_reply};
+use super::trace_context::change_of;
+use crate::i18n::{TextArgument, say};
+use crate::raft::{Index, Message, MessageBody, RoleName, Rule, SnapshotOutcome, Term};
 use crate::sim::Event;
 
 /// The name of the RPC, as sentences show it.
 const REQUEST: &str = "InstallSnapshot";
 
-pub(super) fn came(event: &Event, message: &Message) -> Draft {
-    let Body::InstallSnapshot { last_index, offset, data, .. } = &message.body else {
-        return bare(Kind::Replication, "§7");
+pub(super) fn describe_request(event: &Event, message: &Message) -> SentenceBuilder {
+    let MessageBody::InstallSnapshot { last_index, offset, data, .. } = &message.body else {
+        return fallback_sentence(EventCategory::Replication, "§7");
     };
     let (_, after) = change_of(event);
     let (to, from, upto) = (message.to, message.from, *last_index);
 
-    if refused(event, Rule::RefuseStaleAppend).is_some() {
+    if find_refused(event, Rule::RefuseStaleAppend).is_some() {
         let text = say!("event-rejects-snapshot", to, from, upto, sent = message.term, term = after.term);
-        return draft(Kind::Replication, &["§5.1"], text);
+        return draft(EventCategory::Replication, &["§5.1"], text);
     }
     if after.role == RoleName::Leader {
-        return leads_itself(event, message, REQUEST);
+        return describe_rival_leader(event, message, REQUEST);
     }
 
     let mut claim = None;
-    let (first, then) = if refused(event, Rule::SnapshotOnlyIfNewer).is_some() {
+    let (first, then) = if find_refused(event, Rule::SnapshotOnlyIfNewer).is_some() {
         (say!("event-receives-snapshot", from, upto), say!("event-ignores-snapshot"))
-    } else if let Some(kept) = of(event, Rule::SnapshotKeepsSuffix) {
+    } else if let Some(kept) = find_guard(event, Rule::SnapshotKeepsSuffix) {
         let log = match (kept.left == true.into(), kept.on) {
             (true, true) => "kept",
             (true, false) => "lost",
             (false, _) => "differs",
         };
-        claim = Some(Claim::Snapshot { server: to, upto, installed: true });
+        claim = Some(SentenceClaim::Snapshot { server: to, upto, installed: true });
         (say!("event-installs-snapshot", from, upto), say!("event-log-under-snapshot", log))
     } else {
         let last_byte = (offset + data.0.len() as u64).saturating_sub(1);
-        let first_byte = Arg::Number(*offset);
-        let piece = say!("event-receives-piece", from, upto, first_byte, last_byte = Arg::Number(last_byte));
+        let first_byte = TextArgument::Number(*offset);
+        let piece =
+            say!("event-receives-piece", from, upto, first_byte, last_byte = TextArgument::Number(last_byte));
         (piece, say!("event-asks-for-rest"))
     };
 
-    let clauses = gives_up(event).into_iter().chain([first, then]);
-    draft(Kind::Replication, &["§7"], does(to, clauses))
+    let clauses = step_down_clause(event).into_iter().chain([first, then]);
+    draft(EventCategory::Replication, &["§7"], join_clauses(to, clauses))
         .claim(claim)
         .claim(role_change(event))
-        .waits(event)
-        .at(upto)
+        .claim_disk_wait(event)
+        .at_index(upto)
 }
 
-pub(super) fn answered(
+pub(super) fn describe_reply(
     event: &Event,
     message: &Message,
     asked: Term,
     last: Index,
     outcome: SnapshotOutcome,
-) -> Draft {
-    if let Some(draft) = only_a_term(event, message).or_else(|| stale_reply(event, message, asked, REQUEST)) {
-        return Draft { kind: Kind::Replication, ..draft };
+) -> SentenceBuilder {
+    if let Some(draft) =
+        describe_higher_term(event, message).or_else(|| describe_stale_reply(event, message, asked, REQUEST))
+    {
+        return SentenceBuilder { kind: EventCategory::Replication, ..draft };
     }
 
     let (before, _) = change_of(event);
     let (leader, follower) = (message.to, message.from);
     if before.role != RoleName::Leader {
-        let text = leads_no_more(message, REQUEST);
-        return draft(Kind::Replication, &["§7"], text).claim([Claim::Unchanged { server: leader }]).at(last);
+        let text = describe_reply_to_former_leader(message, REQUEST);
+        return draft(EventCategory::Replication, &["§7"], text)
+            .claim([SentenceClaim::Unchanged { server: leader }])
+            .at_index(last);
     }
 
-    let sends = match asks_again(event, follower) {
+    let sends = match retries(event, follower) {
         Some(true) => "yes",
         Some(false) => "no",
         None => "unknown",
     };
     let text = match outcome {
-        SnapshotOutcome::Stale => stale_refusal(message),
+        SnapshotOutcome::Stale => describe_stale_rejection(message),
         SnapshotOutcome::Installed => say!("event-snapshot-installed", leader, follower, upto = last, sends),
         SnapshotOutcome::More { offset } => {
-            say!("event-snapshot-wanted", leader, follower, byte = Arg::Number(offset), sends)
+            say!("event-snapshot-wanted", leader, follower, byte = TextArgument::Number(offset), sends)
         }
     };
-    draft(Kind::Replication, &["§7"], text).at(last)
+    draft(EventCategory::Replication, &["§7"], text).at_index(last)
 }

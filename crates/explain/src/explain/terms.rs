@@ -1,18 +1,18 @@
 //! Sentences for term checks: a reply with a higher or stale term, and a leader that hears from another
 //! leader.
 
-use super::claim::Claim;
-use super::draft::{Draft, draft};
-use super::guards::refused;
-use super::kind::Kind;
-use super::roles::role_change;
-use super::scene::change_of;
+use super::claim::SentenceClaim;
+use super::event_category::EventCategory;
+use super::guards::find_refused;
+use super::role_changes::role_change;
+use super::sentence_builder::{SentenceBuilder, draft};
+use super::trace_context::change_of;
 use crate::i18n::say;
 use crate::raft::{Message, RoleName, Rule, ServerId, Term};
 use crate::sim::Event;
 
 /// Describes a reply whose only effect is to raise the receiver's term. `None` for other replies.
-pub(super) fn only_a_term(event: &Event, message: &Message) -> Option<Draft> {
+pub(super) fn describe_higher_term(event: &Event, message: &Message) -> Option<SentenceBuilder> {
     let (before, after) = change_of(event);
     if after.term <= before.term || message.term <= before.term {
         return None;
@@ -26,21 +26,26 @@ pub(super) fn only_a_term(event: &Event, message: &Message) -> Option<Draft> {
         (RoleName::Follower, _) => "follower",
         _ => "keeps-role",
     };
-    let claim = role_change(event).unwrap_or(Claim::Term { server: to, from: before.term, to: term });
+    let claim = role_change(event).unwrap_or(SentenceClaim::Term { server: to, from: before.term, to: term });
     let text = say!("event-higher-term", to, from, term, then);
-    Some(draft(Kind::Election, &["§5.1"], text).claim([claim]))
+    Some(draft(EventCategory::Election, &["§5.1"], text).claim([claim]))
 }
 
 /// Describes a reply that is dropped because its request is from an older term. `None` for other replies.
-pub(super) fn stale_reply(event: &Event, message: &Message, asked: Term, request: &str) -> Option<Draft> {
-    refused(event, Rule::DropStaleReplies)?;
+pub(super) fn describe_stale_reply(
+    event: &Event,
+    message: &Message,
+    asked: Term,
+    request: &str,
+) -> Option<SentenceBuilder> {
+    find_refused(event, Rule::DropStaleReplies)?;
     let (to, term) = (message.to, change_of(event).1.term);
     let text = say!("event-stale-reply", from = message.from, to, request, asked, term);
-    Some(draft(Kind::Election, &["§5.1"], text).claim([Claim::Unchanged { server: to }]))
+    Some(draft(EventCategory::Election, &["§5.1"], text).claim([SentenceClaim::Unchanged { server: to }]))
 }
 
 /// Describes a leader that receives another leader's request and remains leader.
-pub(super) fn leads_itself(event: &Event, message: &Message, request: &str) -> Draft {
+pub(super) fn describe_rival_leader(event: &Event, message: &Message, request: &str) -> SentenceBuilder {
     let (before, after) = change_of(event);
     let (to, from, term) = (message.to, message.from, after.term);
     let text = if term > before.term {
@@ -48,9 +53,9 @@ pub(super) fn leads_itself(event: &Event, message: &Message, request: &str) -> D
     } else {
         say!("event-two-leaders", to, from, request, sent = message.term, term, same = message.term == term)
     };
-    draft(Kind::Replication, &["§5.2"], text).claim([term_or_nothing(to, before.term, term)])
+    draft(EventCategory::Replication, &["§5.2"], text).claim([term_claim(to, before.term, term)])
 }
 
-fn term_or_nothing(server: ServerId, from: Term, to: Term) -> Claim {
-    if to > from { Claim::Term { server, from, to } } else { Claim::Unchanged { server } }
+fn term_claim(server: ServerId, from: Term, to: Term) -> SentenceClaim {
+    if to > from { SentenceClaim::Term { server, from, to } } else { SentenceClaim::Unchanged { server } }
 }

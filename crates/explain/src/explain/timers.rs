@@ -1,35 +1,35 @@
 //! Sentences for a server's expired timers.
 
-use super::claim::{Claim, Fate};
-use super::draft::{Draft, bare, draft};
-use super::guards::{of, passed, refused};
-use super::kind::Kind;
-use super::quorums::share;
-use super::roles::role_change;
-use super::scene::{Scene, change_of};
+use super::claim::{EntryOutcome, SentenceClaim};
+use super::event_category::EventCategory;
+use super::formatting::entries;
+use super::guards::{find_guard, find_passed, find_refused};
+use super::quorums::describe_share;
+use super::role_changes::role_change;
+use super::sentence_builder::{SentenceBuilder, draft, fallback_sentence};
+use super::trace_context::{TraceContext, change_of};
 use super::votes::heard_leader;
-use super::words::entries;
-use crate::i18n::{Said, say};
-use crate::raft::{RoleName, Rule, ServerId, ServerSet, Timer, Value};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{GuardValue, RoleName, Rule, ServerId, ServerSet, Timer};
 use crate::sim::Event;
 
-pub(super) fn fired(event: &Event, timer: Timer, scene: Scene) -> Draft {
+pub(super) fn describe_timeout(event: &Event, timer: Timer, scene: TraceContext) -> SentenceBuilder {
     let Some(id) = event.server.filter(|_| event.change.is_some()) else {
-        return bare(Kind::Election, "§5.2");
+        return fallback_sentence(EventCategory::Election, "§5.2");
     };
     match timer {
         Timer::Election => election_timeout(event, id, scene),
-        Timer::Heartbeat => heartbeat(event, id),
-        Timer::Quorum => quorum(event, id, scene),
+        Timer::Heartbeat => heartbeat_timeout(event, id),
+        Timer::Quorum => quorum_timeout(event, id, scene),
         Timer::Stickiness => {
             let text = say!("event-considers-votes-again", server = id, manual = is_manual(event));
-            draft(Kind::Election, &["D4.2.3", "D9.6"], text)
+            draft(EventCategory::Election, &["D4.2.3", "D9.6"], text)
         }
         Timer::LeaseA | Timer::LeaseB => {
-            draft(Kind::Client, &["D6.4.1"], say!("event-lease-expires", server = id))
+            draft(EventCategory::Client, &["D6.4.1"], say!("event-lease-expires", server = id))
         }
-        Timer::Transfer => transfer(event, id),
-        Timer::CatchUp => round(event, id),
+        Timer::Transfer => transfer_timeout(event, id),
+        Timer::CatchUp => catch_up_timeout(event, id),
     }
 }
 
@@ -39,9 +39,9 @@ fn is_manual(event: &Event) -> bool {
 }
 
 /// Describes a catch-up round that ended before the new servers had caught up.
-fn round(event: &Event, leader: ServerId) -> Draft {
-    let Some(guard) = of(event, Rule::LearnersCatchUpFirst) else {
-        return bare(Kind::Replication, "D4.2.1");
+fn catch_up_timeout(event: &Event, leader: ServerId) -> SentenceBuilder {
+    let Some(guard) = find_guard(event, Rule::LearnersCatchUpFirst) else {
+        return fallback_sentence(EventCategory::Replication, "D4.2.1");
     };
     // Some learners may be permanent, so the slow one is known only if there is just one.
     let learners = change_of(event).1.configuration.learners;
@@ -51,21 +51,21 @@ fn round(event: &Event, leader: ServerId) -> Draft {
     } else {
         say!("event-round-too-long", leader, single, learners)
     };
-    draft(Kind::Replication, &["D4.2.1"], text)
+    draft(EventCategory::Replication, &["D4.2.1"], text)
 }
 
-fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
+fn election_timeout(event: &Event, server: ServerId, scene: TraceContext) -> SentenceBuilder {
     let (before, now) = change_of(event);
     let manual = is_manual(event);
     if now.term > before.term {
         let again = before.role == RoleName::Candidate;
         let text = say!("event-starts-election", server, term = now.term, manual, again);
-        return draft(Kind::Election, &["§5.2"], text).starts_election(event, scene);
+        return draft(EventCategory::Election, &["§5.2"], text).starts_election(event, scene);
     }
 
     let expired = say!("event-election-timeout", server, manual);
-    let draft = |sections| draft(Kind::Election, sections, expired);
-    if refused(event, Rule::Stickiness).is_some() {
+    let draft = |sections| draft(EventCategory::Election, sections, expired);
+    if find_refused(event, Rule::Stickiness).is_some() {
         return draft(&["D6.4.1"]).and(say!("event-keeps-waiting", heard = heard_leader(event, scene)));
     }
     if now.role == RoleName::PreCandidate {
@@ -80,12 +80,12 @@ fn election_timeout(event: &Event, server: ServerId, scene: Scene) -> Draft {
 
     let has_no_vote = draft(&["D4.2.1"]).and(say!("event-has-no-vote"));
     match before.leader {
-        Some(leader) => has_no_vote.and(say!("event-forgets-leader", server, leader)).also("D6.2"),
+        Some(leader) => has_no_vote.and(say!("event-forgets-leader", server, leader)).cite("D6.2"),
         None => has_no_vote,
     }
 }
 
-fn heartbeat(event: &Event, server: ServerId) -> Draft {
+fn heartbeat_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
     let (_, now) = change_of(event);
     let to: ServerSet = event.sent.iter().filter_map(|name| name.to.server()).collect();
     let alone = to.is_empty();
@@ -94,28 +94,28 @@ fn heartbeat(event: &Event, server: ServerId) -> Draft {
     let (kind, sections, text): (_, &[&str], _) = match now.role {
         RoleName::Leader if alone => {
             let text = say!("event-no-heartbeats", server, waits = event.waiting > 0);
-            (Kind::Replication, &["§5.2"], text)
+            (EventCategory::Replication, &["§5.2"], text)
         }
         RoleName::Leader => {
             // Followers that need compacted entries get a snapshot chunk instead.
             let text = say!("event-heartbeats", server, to, snapshots = now.first_index.0 > 1);
-            (Kind::Replication, &["§5.2"], text)
+            (EventCategory::Replication, &["§5.2"], text)
         }
         RoleName::Candidate | RoleName::PreCandidate if alone => {
             let sections: &[&str] = if pre { &["§5.2", "D9.6"] } else { &["§5.2"] };
-            (Kind::Election, sections, asks_nobody(event, server, pre))
+            (EventCategory::Election, sections, describe_idle_candidate(event, server, pre))
         }
         RoleName::Candidate | RoleName::PreCandidate => {
-            (Kind::Election, &["§5.1", "§5.5"], say!("event-repeats-vote-request", server, to, pre))
+            (EventCategory::Election, &["§5.1", "§5.5"], say!("event-repeats-vote-request", server, to, pre))
         }
         // A follower has no heartbeat timer.
-        RoleName::Follower => return bare(Kind::Replication, "§5.2"),
+        RoleName::Follower => return fallback_sentence(EventCategory::Replication, "§5.2"),
     };
-    draft(kind, sections, text).claim((!alone).then_some(Claim::Sends { server, to }))
+    draft(kind, sections, text).claim((!alone).then_some(SentenceClaim::Sends { server, to }))
 }
 
 /// Describes why a candidate repeats no vote request when its heartbeat timer expires.
-fn asks_nobody(event: &Event, server: ServerId, pre: bool) -> Said {
+fn describe_idle_candidate(event: &Event, server: ServerId, pre: bool) -> LocalizedText {
     let (_, now) = change_of(event);
     let others = now.configuration.all_voters().minus([server].into_iter().collect());
     let why = match () {
@@ -126,18 +126,22 @@ fn asks_nobody(event: &Event, server: ServerId, pre: bool) -> Said {
     say!("event-no-majority-yet", server, term = now.term, pre, why)
 }
 
-fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
+fn quorum_timeout(event: &Event, leader: ServerId, scene: TraceContext) -> SentenceBuilder {
     let sections = &["D6.2"];
-    let Some(guard) = of(event, Rule::CheckQuorum) else {
-        return draft(Kind::Election, sections, say!("event-quorum-check-needless", server = leader));
+    let Some(guard) = find_guard(event, Rule::CheckQuorum) else {
+        return draft(
+            EventCategory::Election,
+            sections,
+            say!("event-quorum-check-needless", server = leader),
+        );
     };
-    let (Value::Servers(heard), Value::Servers(voters)) = (guard.left, guard.right) else {
-        return bare(Kind::Election, "D6.2");
+    let (GuardValue::Servers(heard), GuardValue::Servers(voters)) = (guard.left, guard.right) else {
+        return fallback_sentence(EventCategory::Election, "D6.2");
     };
 
     let heard = heard.and(voters);
-    let share = share(&change_of(event).0.configuration, heard);
-    let leads_on = passed(event, Rule::CheckQuorum).is_some();
+    let share = describe_share(&change_of(event).0.configuration, heard);
+    let leads_on = find_passed(event, Rule::CheckQuorum).is_some();
     let text = say!(
         "event-quorum-check",
         leader,
@@ -146,8 +150,11 @@ fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
         leads_on,
         alone = heard.iter().all(|id| id == leader)
     );
-    let draft =
-        draft(Kind::Election, sections, text).claim([Claim::Heard { leader, heard, majority: guard.held }]);
+    let draft = draft(EventCategory::Election, sections, text).claim([SentenceClaim::Heard {
+        leader,
+        heard,
+        majority: guard.held,
+    }]);
 
     let (before, now) = change_of(event);
     if now.term > before.term {
@@ -157,12 +164,12 @@ fn quorum(event: &Event, leader: ServerId, scene: Scene) -> Draft {
     }
 }
 
-fn transfer(event: &Event, server: ServerId) -> Draft {
+fn transfer_timeout(event: &Event, server: ServerId) -> SentenceBuilder {
     let (before, now) = change_of(event);
-    let Some(to) = before.transferring else { return bare(Kind::Election, "D3.10") };
+    let Some(to) = before.transferring else { return fallback_sentence(EventCategory::Election, "D3.10") };
     let leads_on = now.role == RoleName::Leader;
     let draft = draft(
-        Kind::Election,
+        EventCategory::Election,
         &["D3.10"],
         say!("event-transfer-fails", server, to, manual = is_manual(event)),
     )
@@ -176,5 +183,5 @@ fn transfer(event: &Event, server: ServerId) -> Draft {
     let (from, to) = (before.last_index.next(), now.last_index);
     draft
         .and(say!("event-appends-what-waited", server, entries = entries(from, to)))
-        .claim([Claim::Entries { server, from, to, fate: Fate::Stored }])
+        .claim([SentenceClaim::Entries { server, from, to, fate: EntryOutcome::Stored }])
 }

@@ -3,8 +3,11 @@
 
 pub mod diagram;
 pub mod history;
-mod markup;
-pub mod tape;
+pub mod term_history;
+mod xml;
 
 #[doc(hidden)]
-pub use markup::escaped as escape_xml;
+pub use xml::escaped as escape_xml;
+
+#[doc(hidden)]
+pub use crate::compat::layout::*;

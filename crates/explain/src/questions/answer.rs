@@ -1,16 +1,16 @@
 //! The answer to a question: text, the deciding rule, supporting events and follow-up questions.
 
-use super::figure2::Line;
-use super::{Asked, Question};
-use crate::explain::{Scene, decided_by, matters, sentence};
-use crate::i18n::{Said, say};
+use super::figure2::Figure2Line;
+use super::{QuestionAtEvent, RunQuestion};
+use crate::explain::{TraceContext, decided_by, is_key_event, sentence};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{Guard, Rule};
 use crate::sim::{Event, EventId};
 use crate::timeline::{Caption, Recording, Run};
 
 /// The answer to a question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Answer {
+pub struct QuestionAnswer {
     /// The answer in sentences.
     pub text: String,
     /// Details, a sentence each.
@@ -18,20 +18,20 @@ pub struct Answer {
     /// The rule that decides, if one does.
     pub rule: Option<Rule>,
     /// The line of the paper's Figure 2 that decides, if it is there.
-    pub line: Option<Line>,
+    pub line: Option<Figure2Line>,
     /// The events that support the answer, the decisive one first.
     pub events: Vec<EventId>,
     /// Suggested follow-up questions.
-    pub then: Vec<Asked>,
+    pub then: Vec<QuestionAtEvent>,
     /// A hypothetical run that demonstrates the answer.
-    pub run: Option<Box<Shown>>,
+    pub run: Option<Box<DemonstrationRun>>,
     /// The name of an example that shows what has not happened in this run.
     pub example: Option<&'static str>,
 }
 
 /// A hypothetical continuation of a run that demonstrates an answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shown {
+pub struct DemonstrationRun {
     /// The run.
     pub recording: Recording,
     /// Captions for the key events.
@@ -40,27 +40,27 @@ pub struct Shown {
     pub from: u64,
 }
 
-impl Shown {
+impl DemonstrationRun {
     /// Records `run`, with captions for the key events after the first `from` events.
-    pub(super) fn since(run: &Run, from: u64) -> Shown {
-        let scene = Scene::of(run);
+    pub(super) fn since(run: &Run, from: u64) -> DemonstrationRun {
+        let scene = TraceContext::of(run);
         let mut marks: Vec<Caption> = Vec::new();
         for event in run.events().iter().filter(|event| event.id.0 >= from) {
             let said = sentence(event, scene);
-            if matters(&said) {
+            if is_key_event(&said) {
                 marks.push(Caption {
                     until: event.id.0 + 1,
                     text: format!("{}{}", said.text, say!("full-stop")),
                 });
             }
         }
-        Shown { recording: run.recording(), marks, from }
+        DemonstrationRun { recording: run.recording(), marks, from }
     }
 }
 
-impl Answer {
-    pub(super) fn new(text: impl Into<String>) -> Answer {
-        Answer {
+impl QuestionAnswer {
+    pub(super) fn new(text: impl Into<String>) -> QuestionAnswer {
+        QuestionAnswer {
             text: text.into(),
             points: Vec::new(),
             rule: None,
@@ -73,13 +73,13 @@ impl Answer {
     }
 
     /// Appends a sentence.
-    pub(super) fn and(mut self, text: impl Into<String>) -> Answer {
+    pub(super) fn and(mut self, text: impl Into<String>) -> QuestionAnswer {
         self.text = say!("why-more", first = self.text, next = text.into()).into();
         self
     }
 
     /// Appends a sentence, if there is one.
-    pub(super) fn and_some(self, text: Option<Said>) -> Answer {
+    pub(super) fn and_some(self, text: Option<LocalizedText>) -> QuestionAnswer {
         match text {
             Some(text) => self.and(text),
             None => self,
@@ -87,34 +87,34 @@ impl Answer {
     }
 
     /// Appends another answer. This answer's rule and line of Figure 2 take precedence.
-    pub(super) fn join(self, other: Answer) -> Answer {
-        let mut answer = self.and(other.text).show(other.events);
+    pub(super) fn join(self, other: QuestionAnswer) -> QuestionAnswer {
+        let mut answer = self.and(other.text).with_events(other.events);
         answer.rule = answer.rule.or(other.rule);
         answer.line = answer.line.or(other.line);
         answer.points.extend(other.points);
-        other.then.into_iter().fold(answer, Answer::ask)
+        other.then.into_iter().fold(answer, QuestionAnswer::push_follow_up)
     }
 
-    pub(super) fn point(mut self, text: impl Into<String>) -> Answer {
+    pub(super) fn with_detail(mut self, text: impl Into<String>) -> QuestionAnswer {
         self.points.push(text.into());
         self
     }
 
     /// Sets the deciding rule, and its line of Figure 2 if it has one.
-    pub(super) fn by(mut self, rule: impl Into<Option<Rule>>) -> Answer {
+    pub(super) fn with_rule(mut self, rule: impl Into<Option<Rule>>) -> QuestionAnswer {
         self.rule = rule.into();
-        self.line = self.rule.and_then(Line::of).or(self.line);
+        self.line = self.rule.and_then(Figure2Line::of).or(self.line);
         self
     }
 
     /// Sets the deciding line of Figure 2, for answers without a switchable rule.
-    pub(super) fn line(mut self, line: Line) -> Answer {
+    pub(super) fn line(mut self, line: Figure2Line) -> QuestionAnswer {
         self.line = Some(line);
         self
     }
 
     /// Adds supporting events.
-    pub(super) fn show(mut self, events: impl IntoIterator<Item = EventId>) -> Answer {
+    pub(super) fn with_events(mut self, events: impl IntoIterator<Item = EventId>) -> QuestionAnswer {
         for event in events {
             if !self.events.contains(&event) {
                 self.events.push(event);
@@ -124,11 +124,11 @@ impl Answer {
     }
 
     /// Suggests a follow-up question.
-    pub(super) fn then(self, question: Question) -> Answer {
-        self.ask(question.into())
+    pub(super) fn follow_up(self, question: RunQuestion) -> QuestionAnswer {
+        self.push_follow_up(question.into())
     }
 
-    fn ask(mut self, asked: Asked) -> Answer {
+    fn push_follow_up(mut self, asked: QuestionAtEvent) -> QuestionAnswer {
         if !self.then.contains(&asked) {
             self.then.push(asked);
         }
@@ -136,15 +136,15 @@ impl Answer {
     }
 
     /// Suggests a follow-up question, to be answered as of `event`.
-    pub(super) fn then_at(self, question: Question, event: EventId) -> Answer {
-        self.ask(Asked::at(question, event))
+    pub(super) fn follow_up_at(self, question: RunQuestion, event: EventId) -> QuestionAnswer {
+        self.push_follow_up(QuestionAtEvent::at(question, event))
     }
 
     /// Appends a remark if a rule that is off decided the event.
-    pub(super) fn broken(self, event: &Event) -> Answer {
+    pub(super) fn note_rule_off(self, event: &Event) -> QuestionAnswer {
         let off = |rule: &Rule| event.guards.iter().any(|guard| guard.rule == *rule && Guard::broken(guard));
         match decided_by(event).filter(off) {
-            Some(rule) => self.and(say!("answer-rule-off", rule = rule.title())).by(rule),
+            Some(rule) => self.and(say!("answer-rule-off", rule = rule.title())).with_rule(rule),
             None => self,
         }
     }

@@ -1,22 +1,22 @@
 //! Answers questions about a client's last request and its log entry.
 
-use super::answer::Answer;
+use super::answer::QuestionAnswer;
+use super::context::QuestionContext;
 use super::entries::term_of;
-use super::view::View;
-use super::{Question, Slot};
-use crate::i18n::{Arg, say};
-use crate::kv::{Command, Op};
+use super::{LogEntryRef, RunQuestion};
+use crate::i18n::{TextArgument, say};
+use crate::kv::{KvCommand, Op};
 use crate::raft::{Entry, Index, Payload, ServerSet, Term};
-use crate::sim::{Client, ClientId, Content, Event, EventId, Outcome, What};
+use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketContent, RequestOutcome};
 use crate::timeline::Run;
 
 /// What a client knows about its last request.
-pub(super) fn client(view: View, id: ClientId) -> Answer {
+pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> QuestionAnswer {
     let client = view.world().clients().iter().find(|client| client.id == id);
-    let Some(client) = client else { return Answer::new(say!("answer-no-client", client = id)) };
+    let Some(client) = client else { return QuestionAnswer::new(say!("answer-no-client", client = id)) };
     let (serial, op, text) = match (&client.call, client.finished.back()) {
         (Some(call), _) => {
-            let (at, server) = (Arg::Moment(call.called_us), client.target);
+            let (at, server) = (TextArgument::Moment(call.called_us), client.target);
             let again = call.attempts > 1;
             let text = say!(
                 "answer-client-waits",
@@ -31,34 +31,36 @@ pub(super) fn client(view: View, id: ClientId) -> Answer {
         }
         (None, Some(done)) => {
             let (outcome, output) = match &done.outcome {
-                Outcome::Done(output) => ("done", output.in_sentence(output.to_string())),
-                Outcome::Failed => ("failed", String::new()),
-                Outcome::Unknown => ("unknown", String::new()),
+                RequestOutcome::Done(output) => ("done", output.in_sentence(output.to_string())),
+                RequestOutcome::Failed => ("failed", String::new()),
+                RequestOutcome::Unknown => ("unknown", String::new()),
             };
-            let after = Arg::Time(done.returned_us - done.called_us);
+            let after = TextArgument::Time(done.returned_us - done.called_us);
             let text = say!("answer-client-knows", outcome, client = id, op = &done.op, output, after);
             (done.serial, &done.op, text)
         }
-        (None, None) => return Answer::new(say!("answer-client-idle", client = id)),
+        (None, None) => return QuestionAnswer::new(say!("answer-client-idle", client = id)),
     };
 
-    let answer = Answer::new(text).show(life(view.run, id, serial));
-    let Some(place) = place_of(view, id, serial) else {
+    let answer = QuestionAnswer::new(text).with_events(request_events(view.run, id, serial));
+    let Some(place) = locate_command(view, id, serial) else {
         // Reads may bypass the log, and failed requests are in no log, so mention only pending writes.
         let waits = client.call.is_some() && !matches!(op, Op::Get { .. });
         return if waits { answer.and(say!("answer-command-nowhere")) } else { answer };
     };
 
-    let Place { index, servers, committed, term } = place;
+    let CommandLocation { index, servers, committed, term } = place;
     // Name a server's log only if the leader has a different entry at that index.
-    let leaders = term_of(view, Slot { index, log: None });
-    let slot = Slot { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
-    answer.and(say!("answer-command-in-log", index, servers, committed)).then(Question::Committed(slot))
+    let leaders = term_of(view, LogEntryRef { index, log: None });
+    let slot = LogEntryRef { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
+    answer
+        .and(say!("answer-command-in-log", index, servers, committed))
+        .follow_up(RunQuestion::Committed(slot))
 }
 
 /// An entry with a client's command.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Place {
+struct CommandLocation {
     committed: bool,
     term: Term,
     index: Index,
@@ -68,22 +70,22 @@ struct Place {
 
 /// Finds a client's command in the logs. After a retry it may be there twice: prefers the committed entry,
 /// then the newest term.
-fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
+fn locate_command(view: QuestionContext, client: ClientId, serial: u32) -> Option<CommandLocation> {
     let theirs = |entry: &Entry| match &entry.payload {
-        Payload::Command(bytes) => Command::decode(bytes)
+        Payload::Command(bytes) => KvCommand::decode(bytes)
             .is_some_and(|command| (command.client, command.serial) == (client.0, serial)),
         _ => false,
     };
 
-    let mut best: Option<Place> = None;
+    let mut best: Option<CommandLocation> = None;
     for server in view.world().servers() {
         let log = server.node.log();
         for index in (log.first_index().0..=log.last_index().0).map(Index) {
             let Some(entry) = log.get(index).filter(|entry| theirs(entry)) else { continue };
             let committed =
                 view.run.checker().committed_at(index).is_some_and(|(term, _)| term == entry.term);
-            let rank = |place: &Place| (place.committed, place.term, place.index);
-            let mut place = Place { committed, term: entry.term, index, servers: ServerSet::EMPTY };
+            let rank = |place: &CommandLocation| (place.committed, place.term, place.index);
+            let mut place = CommandLocation { committed, term: entry.term, index, servers: ServerSet::EMPTY };
             let same = best.filter(|best| rank(best) == rank(&place));
             place.servers = same.map_or(ServerSet::EMPTY, |best| best.servers);
             place.servers.insert(server.node.id());
@@ -98,18 +100,20 @@ fn place_of(view: View, client: ClientId, serial: u32) -> Option<Place> {
 /// Returns the events of a client's request, oldest first: the sending, delivery or loss of the request and
 /// its response, and the client's timeouts.
 #[must_use]
-pub fn life(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
+pub fn request_events(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> {
     let concerns = |event: &&std::sync::Arc<Event>| match &event.what {
-        What::Delivered { message, content } | What::Dropped { message, content, .. } => match content {
-            Content::Request { serial: of, .. } => {
-                *of == serial && message.from == crate::sim::Endpoint::Client(client)
+        EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
+            match content {
+                PacketContent::Request { serial: of, .. } => {
+                    *of == serial && message.from == crate::sim::Endpoint::Client(client)
+                }
+                PacketContent::Response { serial: of, .. } => {
+                    *of == serial && message.to == crate::sim::Endpoint::Client(client)
+                }
+                PacketContent::Raft(_) => false,
             }
-            Content::Response { serial: of, .. } => {
-                *of == serial && message.to == crate::sim::Endpoint::Client(client)
-            }
-            Content::Raft(_) => false,
-        },
-        What::Woke { client: who, serial: of, .. } => (*who, *of) == (client, serial),
+        }
+        EventKind::Woke { client: who, serial: of, .. } => (*who, *of) == (client, serial),
         _ => false,
     };
 

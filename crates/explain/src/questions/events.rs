@@ -1,40 +1,41 @@
 //! Answers why an event happened: its deciding guard, and the events that caused it.
 
-use super::Question;
-use super::answer::Answer;
-use super::offers::about_event;
-use super::view::View;
-use crate::explain::{because, decided_by};
+use super::RunQuestion;
+use super::answer::QuestionAnswer;
+use super::context::QuestionContext;
+use super::suggestions::about_event;
+use crate::explain::{decided_by, describe_guard};
 use crate::i18n::say;
 use crate::raft::{Guard, Rule};
 use crate::sim::{Event, EventId};
 
 /// Explains an event, and suggests a question about each of its causes.
-pub(super) fn event(view: View, id: EventId) -> Answer {
-    let Some(event) = view.run.event(id) else { return Answer::new(say!("answer-event-forgotten")) };
-    let answer = Answer::new(say!("answer-told", event = view.told(event).text)).show([id]);
+pub(super) fn explain_event(view: QuestionContext, id: EventId) -> QuestionAnswer {
+    let Some(event) = view.run.event(id) else { return QuestionAnswer::new(say!("answer-event-forgotten")) };
+    let answer =
+        QuestionAnswer::new(say!("answer-told", event = view.describe(event).text)).with_events([id]);
     let rule = decided_by(event);
     let guard = event.guards.iter().find(|guard| Some(guard.rule) == rule);
     let answer = match guard {
-        Some(guard) if is_no_reason(guard) => answer.by(rule),
-        Some(guard) => answer.and(say!("answer-because", reason = because(guard))).by(rule),
+        Some(guard) if repeats_sentence(guard) => answer.with_rule(rule),
+        Some(guard) => answer.and(say!("answer-because", reason = describe_guard(guard))).with_rule(rule),
         None => answer,
     };
 
     causes(view, event).into_iter().fold(answer, |answer, cause| {
         // Prefer a specific question, such as one about an election, to the generic one.
-        let why = about_event(view.run, cause).map_or(Question::Event(cause.id), |asked| asked.question);
-        answer.show([cause.id]).then_at(why, cause.id)
+        let why = about_event(view.run, cause).map_or(RunQuestion::Event(cause.id), |asked| asked.question);
+        answer.with_events([cause.id]).follow_up_at(why, cause.id)
     })
 }
 
-fn causes<'a>(view: View<'a>, event: &Event) -> Vec<&'a Event> {
+fn causes<'a>(view: QuestionContext<'a>, event: &Event) -> Vec<&'a Event> {
     let earlier = event.causes.into_iter().flatten().filter(|cause| *cause < event.id);
     earlier.filter_map(|cause| view.run.event(cause)).map(|event| &**event).collect()
 }
 
 /// Whether describing the guard would only repeat the event's sentence.
-fn is_no_reason(guard: &Guard) -> bool {
+fn repeats_sentence(guard: &Guard) -> bool {
     use Rule::*;
     let keeps = matches!(guard.rule, TermSurvivesCrash | VoteSurvivesCrash | LogSurvivesCrash);
     let carries = matches!(guard.rule, SnapshotCarriesConfiguration | SnapshotCarriesSessions);

@@ -1,11 +1,11 @@
 //! Maps rules to the lines of the Raft paper's Figure 2.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::Rule;
 
 /// A line of Figure 2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Line {
+pub enum Figure2Line {
     /// State: what is on disk before a server answers.
     Persistent,
     /// AppendEntries, receiver, 1: the term.
@@ -36,40 +36,40 @@ pub enum Line {
     LeaderCommits,
 }
 
-impl Line {
+impl Figure2Line {
     /// Returns the line that states a rule. `None` for rules outside Figure 2.
     #[must_use]
-    pub fn of(rule: Rule) -> Option<Line> {
+    pub fn of(rule: Rule) -> Option<Figure2Line> {
         Some(match rule {
             Rule::ReplyAfterFsync
             | Rule::TermSurvivesCrash
             | Rule::VoteSurvivesCrash
-            | Rule::LogSurvivesCrash => Line::Persistent,
-            Rule::RefuseStaleAppend => Line::AppendTerm,
-            Rule::PrevLogIndex | Rule::PrevLogTerm | Rule::HeartbeatChecked => Line::AppendCheck,
+            | Rule::LogSurvivesCrash => Figure2Line::Persistent,
+            Rule::RefuseStaleAppend => Figure2Line::AppendTerm,
+            Rule::PrevLogIndex | Rule::PrevLogTerm | Rule::HeartbeatChecked => Figure2Line::AppendCheck,
             Rule::DeleteConflicts | Rule::TruncateOnlyOnConflict | Rule::NewTailReplacesSuffix => {
-                Line::AppendConflict
+                Figure2Line::AppendConflict
             }
-            Rule::CommitUpToLastNew => Line::AppendCommit,
-            Rule::RefuseStaleVoteRequest => Line::VoteTerm,
+            Rule::CommitUpToLastNew => Figure2Line::AppendCommit,
+            Rule::RefuseStaleVoteRequest => Figure2Line::VoteTerm,
             Rule::OneVotePerTerm
             | Rule::VoteKeptWithinTerm
             | Rule::LogUpToDate
             | Rule::LastTermFirst
-            | Rule::LengthBreaksTies => Line::VoteGrant,
-            Rule::StepDownOnHigherTerm => Line::HigherTerm,
-            Rule::VoteTimerOnlyOnGrant | Rule::AppendTimerOnlyCurrent => Line::FollowerTimeout,
-            Rule::QuorumOfAll | Rule::CountVotesOnce => Line::CandidateWins,
-            Rule::CandidateStepsBack => Line::CandidateStepsBack,
-            Rule::MatchFromRequest => Line::LeaderSends,
-            Rule::CommitAfterQuorum | Rule::CommitOnlyCurrentTerm => Line::LeaderCommits,
+            | Rule::LengthBreaksTies => Figure2Line::VoteGrant,
+            Rule::StepDownOnHigherTerm => Figure2Line::HigherTerm,
+            Rule::VoteTimerOnlyOnGrant | Rule::AppendTimerOnlyCurrent => Figure2Line::FollowerTimeout,
+            Rule::QuorumOfAll | Rule::CountVotesOnce => Figure2Line::CandidateWins,
+            Rule::CandidateStepsBack => Figure2Line::CandidateStepsBack,
+            Rule::MatchFromRequest => Figure2Line::LeaderSends,
+            Rule::CommitAfterQuorum | Rule::CommitOnlyCurrentTerm => Figure2Line::LeaderCommits,
             _ => return None,
         })
     }
 
     /// Returns the line's location in the figure, and a paraphrase.
     #[must_use]
-    pub fn said(self) -> Said {
+    pub fn said(self) -> LocalizedText {
         say!("figure2-line", line = self.name())
     }
 
@@ -77,20 +77,20 @@ impl Line {
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Line::Persistent => "persistent",
-            Line::AppendTerm => "appendTerm",
-            Line::AppendCheck => "appendCheck",
-            Line::AppendConflict => "appendConflict",
-            Line::AppendCommit => "appendCommit",
-            Line::VoteTerm => "voteTerm",
-            Line::VoteGrant => "voteGrant",
-            Line::HigherTerm => "higherTerm",
-            Line::FollowerTimeout => "followerTimeout",
-            Line::CandidateWins => "candidateWins",
-            Line::CandidateStepsBack => "candidateStepsBack",
-            Line::CandidateTimeout => "candidateTimeout",
-            Line::LeaderSends => "leaderSends",
-            Line::LeaderCommits => "leaderCommits",
+            Figure2Line::Persistent => "persistent",
+            Figure2Line::AppendTerm => "appendTerm",
+            Figure2Line::AppendCheck => "appendCheck",
+            Figure2Line::AppendConflict => "appendConflict",
+            Figure2Line::AppendCommit => "appendCommit",
+            Figure2Line::VoteTerm => "voteTerm",
+            Figure2Line::VoteGrant => "voteGrant",
+            Figure2Line::HigherTerm => "higherTerm",
+            Figure2Line::FollowerTimeout => "followerTimeout",
+            Figure2Line::CandidateWins => "candidateWins",
+            Figure2Line::CandidateStepsBack => "candidateStepsBack",
+            Figure2Line::CandidateTimeout => "candidateTimeout",
+            Figure2Line::LeaderSends => "leaderSends",
+            Figure2Line::LeaderCommits => "leaderCommits",
         }
     }
 }

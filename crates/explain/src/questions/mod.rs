@@ -5,65 +5,70 @@
 
 mod answer;
 mod clients;
+mod context;
 mod elections;
 mod entries;
+mod entry_safety;
 mod events;
+mod fault_model;
 mod figure2;
-mod find;
-mod meaning;
-mod occasions;
-mod offers;
+mod fuzzy_search;
+mod glossary;
+mod last_occurrence;
 mod progress;
 mod replication;
-mod safety;
+mod run_headline;
 mod servers;
-mod sound;
-mod status;
+mod suggestions;
 mod timeouts;
-mod view;
 mod what_if;
 
-pub use answer::{Answer, Shown};
-pub use clients::life;
+pub use answer::{DemonstrationRun, QuestionAnswer};
+pub use clients::request_events;
 pub use elections::split_vote;
-pub use entries::{Story, had, story};
-pub use figure2::Line;
-pub use find::{Meant, find};
-pub use meaning::TERMS;
-pub use occasions::Occasion;
-pub use offers::{about_client, about_entry, about_event, about_message, about_server, latest, now, why};
+pub use entries::{EntryHistory, entry_before, entry_history};
+pub use fault_model::is_harmless_deletion;
+pub use figure2::Figure2Line;
+pub use fuzzy_search::{SearchMatch, find};
+pub use glossary::TERMS;
+pub use last_occurrence::OccurrenceKind;
+pub use run_headline::RunHeadline;
 pub use servers::harmless_leaders;
-pub use sound::is_harmless_deletion;
-pub use status::Status;
+pub use suggestions::{
+    about_client, about_entry, about_event, about_message, about_server, latest, now, why,
+};
 pub use timeouts::reset_by;
 pub use what_if::{arrival, reply_to};
 
-use crate::i18n::{Arg, Said, say};
+use crate::i18n::{LocalizedText, TextArgument, say};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::{ClientId, EventId, PacketName, Server};
 use crate::timeline::Run;
+use context::QuestionContext;
 use std::hash::{Hash, Hasher};
-use view::View;
+
+#[doc(hidden)]
+pub use crate::compat::questions::*;
 
 /// Refers to a log entry by index and server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Slot {
+pub struct LogEntryRef {
     /// The index.
     pub index: Index,
     /// The server whose log is meant. `None` for the newest leader's.
     pub log: Option<ServerId>,
 }
 
-impl Slot {
+impl LogEntryRef {
     /// Returns the server as a message argument, or the selector "none".
-    fn server(self) -> Arg {
-        self.log.map_or_else(|| "none".into(), Arg::from)
+    fn server(self) -> TextArgument {
+        self.log.map_or_else(|| "none".into(), TextArgument::from)
     }
 }
 
 /// A hypothetical change to a message's delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub enum WhatIfDelivery {
     /// The message never arrives.
     Dropped,
     /// The message is delayed by the minimum election timeout.
@@ -72,26 +77,26 @@ pub enum Fate {
     First,
 }
 
-/// A question about a server. Each is a constant beside its answer; [`AboutServer::ALL`] lists them.
+/// A question about a server. Each is a constant beside its answer; [`ServerQuestion::ALL`] lists them.
 #[derive(Clone, Copy, Debug)]
-pub struct AboutServer {
+pub struct ServerQuestion {
     /// The selector for the message catalogue.
     name: &'static str,
-    answer: fn(View, ServerId) -> Answer,
+    answer: fn(QuestionContext, ServerId) -> QuestionAnswer,
     /// Whether to suggest the question for this server now. A search finds it regardless.
-    fits: fn(View, &Server) -> bool,
+    fits: fn(QuestionContext, &Server) -> bool,
 }
 
 /// Questions are compared by name.
-impl PartialEq for AboutServer {
-    fn eq(&self, other: &AboutServer) -> bool {
+impl PartialEq for ServerQuestion {
+    fn eq(&self, other: &ServerQuestion) -> bool {
         self.name == other.name
     }
 }
 
-impl Eq for AboutServer {}
+impl Eq for ServerQuestion {}
 
-impl Hash for AboutServer {
+impl Hash for ServerQuestion {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.name.hash(hasher);
     }
@@ -99,7 +104,7 @@ impl Hash for AboutServer {
 
 /// A question about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Question {
+pub enum RunQuestion {
     /// Can the cluster make progress, and if not, why not?
     Progress,
     /// Which server does each server consider the leader?
@@ -107,7 +112,7 @@ pub enum Question {
     /// Which servers could win an election now?
     Elections,
     /// A question about a server.
-    Server(AboutServer, ServerId),
+    Server(ServerQuestion, ServerId),
     /// Why did a voter vote as it did?
     Vote {
         /// The voter.
@@ -116,114 +121,118 @@ pub enum Question {
         candidate: ServerId,
     },
     /// Why is this entry committed, or why not?
-    Committed(Slot),
+    Committed(LogEntryRef),
     /// Can this entry still be lost?
-    Safe(Slot),
+    Safe(LogEntryRef),
     /// Why was the entry at this index deleted?
-    Erased(Slot),
+    Erased(LogEntryRef),
     /// What does this client know about its last request?
     Client(ClientId),
     /// Who led this term, or why did nobody?
     Term(Term),
     /// What would happen if this message were dropped, late or first?
-    WhatIf(PacketName, Fate),
+    WhatIf(PacketName, WhatIfDelivery),
     /// Why did this event happen?
     Event(EventId),
     /// Why did this happen the last time, if it ever has?
-    Last(Occasion),
+    Last(OccurrenceKind),
     /// What does this word mean? One of [`TERMS`].
     Meaning(&'static str),
 }
 
 /// A question, and the event as of which it is answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Asked {
+pub struct QuestionAtEvent {
     /// The question.
-    pub question: Question,
+    pub question: RunQuestion,
     /// The last event to consider. `None` for all events up to now.
     pub upto: Option<EventId>,
 }
 
-impl From<Question> for Asked {
-    fn from(question: Question) -> Asked {
-        Asked { question, upto: None }
+impl From<RunQuestion> for QuestionAtEvent {
+    fn from(question: RunQuestion) -> QuestionAtEvent {
+        QuestionAtEvent { question, upto: None }
     }
 }
 
-impl Asked {
+impl QuestionAtEvent {
     /// Asks `question` as of `event`.
     #[must_use]
-    pub fn at(question: Question, event: EventId) -> Asked {
-        Asked { question, upto: Some(event) }
+    pub fn at(question: RunQuestion, event: EventId) -> QuestionAtEvent {
+        QuestionAtEvent { question, upto: Some(event) }
     }
 
     /// Answers the question for the run's current state.
     #[must_use]
-    pub fn answer(self, run: &Run) -> Answer {
+    pub fn answer(self, run: &Run) -> QuestionAnswer {
         // Answers rely on the built-in Raft's guards, or run it on a copy. Neither works for a user's server.
-        if run.start().has_guests() && !matches!(self.question, Question::Meaning(_)) {
-            return Answer::new(say!("why-unknown-of-guests"));
+        if run.start().has_guests() && !matches!(self.question, RunQuestion::Meaning(_)) {
+            return QuestionAnswer::new(say!("why-unknown-of-guests"));
         }
-        let view = View { run, upto: self.upto };
+        let view = QuestionContext { run, upto: self.upto };
         match self.question {
-            Question::Progress => progress::progress(view),
-            Question::Believes => servers::believes(view),
-            Question::Elections => elections::elections(view),
-            Question::Server(about, server) => (about.answer)(view, server),
-            Question::Vote { voter, candidate } => elections::vote(view, voter, candidate),
-            Question::Committed(slot) => entries::committed(view, slot),
-            Question::Safe(slot) => safety::safe(view, slot),
-            Question::Erased(slot) => entries::erased(view, slot),
-            Question::Client(client) => clients::client(view, client),
-            Question::Term(term) => elections::term(view, term),
-            Question::WhatIf(message, fate) => what_if::what_if(view, message, fate),
-            Question::Event(event) => events::event(view, event),
-            Question::Last(occasion) => occasion.answer(view),
-            Question::Meaning(word) => meaning::meaning(word),
+            RunQuestion::Progress => progress::explain_progress(view),
+            RunQuestion::Believes => servers::explain_believed_leaders(view),
+            RunQuestion::Elections => elections::explain_possible_winners(view),
+            RunQuestion::Server(about, server) => (about.answer)(view, server),
+            RunQuestion::Vote { voter, candidate } => elections::explain_vote(view, voter, candidate),
+            RunQuestion::Committed(slot) => entries::explain_commitment(view, slot),
+            RunQuestion::Safe(slot) => entry_safety::explain_safety(view, slot),
+            RunQuestion::Erased(slot) => entries::explain_deletion(view, slot),
+            RunQuestion::Client(client) => clients::explain_last_request(view, client),
+            RunQuestion::Term(term) => elections::explain_term(view, term),
+            RunQuestion::WhatIf(message, fate) => what_if::what_if(view, message, fate),
+            RunQuestion::Event(event) => events::explain_event(view, event),
+            RunQuestion::Last(occasion) => occasion.answer(view),
+            RunQuestion::Meaning(word) => glossary::define(word),
         }
     }
 }
 
-impl Asked {
+impl QuestionAtEvent {
     /// Returns the question's text, worded for the run's current state.
     #[must_use]
-    pub fn label(self, run: &Run) -> Said {
+    pub fn label(self, run: &Run) -> LocalizedText {
         let world = run.world();
         match self.question {
-            Question::Progress => say!("ask-progress"),
-            Question::Believes => say!("ask-believes"),
-            Question::Elections => say!("ask-elections"),
-            Question::Server(about, server) => {
+            RunQuestion::Progress => say!("ask-progress"),
+            RunQuestion::Believes => say!("ask-believes"),
+            RunQuestion::Elections => say!("ask-elections"),
+            RunQuestion::Server(about, server) => {
                 let leads = world.server(server).is_some_and(|it| it.up && it.node.is_leader());
                 say!("ask-server", question = about.name, server, leads)
             }
-            Question::Vote { voter, candidate } => {
-                let granted = elections::voted(View { run, upto: self.upto }, voter, candidate);
+            RunQuestion::Vote { voter, candidate } => {
+                let granted = elections::voted(QuestionContext { run, upto: self.upto }, voter, candidate);
                 let vote = granted.map_or("none", |granted| if granted { "granted" } else { "refused" });
                 say!("ask-vote", vote, voter, candidate)
             }
-            Question::Committed(slot) => {
+            RunQuestion::Committed(slot) => {
                 let committed = entries::is_committed(run, slot);
                 say!("ask-committed", server = slot.server(), index = slot.index, committed)
             }
-            Question::Safe(slot) => say!("ask-safe", server = slot.server(), index = slot.index),
-            Question::Erased(Slot { index, log: Some(server) }) => say!("ask-erased-at", index, server),
-            Question::Erased(slot) => say!("ask-erased", index = slot.index),
-            Question::Client(client) => say!("ask-client", client),
-            Question::Term(term) => say!("ask-term", term, led = run.checker().leader_of(term).is_some()),
-            Question::WhatIf(_, fate) => say!("ask-what-if", fate = fate.name()),
-            Question::Event(_) => say!("ask-event"),
-            Question::Last(occasion) => say!("ask-last", question = occasion.name()),
-            Question::Meaning(word) => say!("ask-meaning", term = meaning::name(word)),
+            RunQuestion::Safe(slot) => say!("ask-safe", server = slot.server(), index = slot.index),
+            RunQuestion::Erased(LogEntryRef { index, log: Some(server) }) => {
+                say!("ask-erased-at", index, server)
+            }
+            RunQuestion::Erased(slot) => say!("ask-erased", index = slot.index),
+            RunQuestion::Client(client) => say!("ask-client", client),
+            RunQuestion::Term(term) => say!("ask-term", term, led = run.checker().leader_of(term).is_some()),
+            RunQuestion::WhatIf(_, fate) => say!("ask-what-if", fate = fate.name()),
+            RunQuestion::Event(_) => say!("ask-event"),
+            RunQuestion::Last(occasion) => say!("ask-last", question = occasion.name()),
+            RunQuestion::Meaning(word) => say!("ask-meaning", term = glossary::name(word)),
         }
     }
 
     /// Returns the question's search keywords.
-    fn keywords(self, run: &Run) -> Said {
-        let view = View { run, upto: self.upto };
+    fn keywords(self, run: &Run) -> LocalizedText {
+        let view = QuestionContext { run, upto: self.upto };
         let question = match self.question {
-            Question::Meaning(word) => return meaning::keywords(word),
-            Question::Vote { voter, candidate } if elections::voted(view, voter, candidate) == Some(true) => {
+            RunQuestion::Meaning(word) => return glossary::keywords(word),
+            RunQuestion::Vote { voter, candidate }
+                if elections::voted(view, voter, candidate) == Some(true) =>
+            {
                 "granted"
             }
             question => question.name(),
@@ -232,40 +241,41 @@ impl Asked {
     }
 }
 
-impl Question {
+impl RunQuestion {
     /// Returns the selector for the message catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Question::Progress => "progress",
-            Question::Believes => "believes",
-            Question::Elections => "elections",
-            Question::Server(about, _) => about.name,
-            Question::Vote { .. } => "vote",
-            Question::Committed(_) => "committed",
-            Question::Safe(_) => "safe",
-            Question::Erased(_) => "erased",
-            Question::Client(_) => "client",
-            Question::Term(_) => "term",
-            Question::WhatIf(..) => "whatIf",
-            Question::Event(_) => "event",
-            Question::Last(occasion) => occasion.name(),
-            Question::Meaning(_) => "meaning",
+            RunQuestion::Progress => "progress",
+            RunQuestion::Believes => "believes",
+            RunQuestion::Elections => "elections",
+            RunQuestion::Server(about, _) => about.name,
+            RunQuestion::Vote { .. } => "vote",
+            RunQuestion::Committed(_) => "committed",
+            RunQuestion::Safe(_) => "safe",
+            RunQuestion::Erased(_) => "erased",
+            RunQuestion::Client(_) => "client",
+            RunQuestion::Term(_) => "term",
+            RunQuestion::WhatIf(..) => "whatIf",
+            RunQuestion::Event(_) => "event",
+            RunQuestion::Last(occasion) => occasion.name(),
+            RunQuestion::Meaning(_) => "meaning",
         }
     }
 }
 
-impl Fate {
+impl WhatIfDelivery {
     /// All variants.
-    pub const ALL: [Fate; 3] = [Fate::Dropped, Fate::Late, Fate::First];
+    pub const ALL: [WhatIfDelivery; 3] =
+        [WhatIfDelivery::Dropped, WhatIfDelivery::Late, WhatIfDelivery::First];
 
     /// Returns the selector for the message catalogue.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Fate::Dropped => "dropped",
-            Fate::Late => "late",
-            Fate::First => "first",
+            WhatIfDelivery::Dropped => "dropped",
+            WhatIfDelivery::Late => "late",
+            WhatIfDelivery::First => "first",
         }
     }
 }

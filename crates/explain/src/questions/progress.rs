@@ -1,17 +1,17 @@
 //! Answers whether the cluster can commit entries now, and what prevents it.
 
-use super::answer::Answer;
-use super::elections::{needed, next_election};
-use super::figure2::Line;
-use super::view::{View, stands};
-use super::{AboutServer, Question};
-use crate::explain::{all_absent, ballot};
-use crate::i18n::{Said, all, say};
+use super::answer::QuestionAnswer;
+use super::context::{QuestionContext, starts_election};
+use super::elections::{describe_needed, next_election};
+use super::figure2::Figure2Line;
+use super::{RunQuestion, ServerQuestion};
+use crate::explain::{all_absent, forecast_election};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Rule, ServerSet, Term};
 use crate::sim::Server;
 
-pub(super) fn progress(view: View) -> Answer {
+pub(super) fn explain_progress(view: QuestionContext) -> QuestionAnswer {
     let manual = view.world().is_manual().then(|| say!("answer-manual"));
     let leaders = view.world().leaders();
     // Of two leaders the older one may still reach a majority that the newer one does not.
@@ -23,72 +23,74 @@ pub(super) fn progress(view: View) -> Answer {
     let answer = match (serving, leaders.first()) {
         (None, Some(server)) if !server.is_active() => {
             let (leader, term) = (server.node.id(), server.node.term());
-            Answer::new(say!("answer-leader-paused", leader, term)).then(Question::Elections)
+            QuestionAnswer::new(say!("answer-leader-paused", leader, term)).follow_up(RunQuestion::Elections)
         }
         (Some(server), _) => {
             let (leader, term) = (server.node.id(), server.node.term());
             let reached = followers(server).and(server.node.configuration().all_voters());
-            let answer = Answer::new(say!("answer-progress", leader, term, reached));
-            answer.line(Line::LeaderCommits).then(Question::Server(AboutServer::ELECTED, leader))
+            let answer = QuestionAnswer::new(say!("answer-progress", leader, term, reached));
+            answer
+                .line(Figure2Line::LeaderCommits)
+                .follow_up(RunQuestion::Server(ServerQuestion::ELECTED, leader))
         }
         (None, Some(server)) if view.reaches_majority(server) => {
             let (leader, term) = (server.node.id(), server.node.term());
             let later = view.reached_by(leader).and(later_than(view, server));
-            Answer::new(say!("answer-leader-outdated", leader, term, later, one = later.len() == 1))
-                .by(Rule::RefuseStaleAppend)
-                .then(Question::Elections)
+            QuestionAnswer::new(say!("answer-leader-outdated", leader, term, later, one = later.len() == 1))
+                .with_rule(Rule::RefuseStaleAppend)
+                .follow_up(RunQuestion::Elections)
         }
         (None, Some(server)) => {
             let (leader, term, configuration) =
                 (server.node.id(), server.node.term(), server.node.configuration());
             let voters = configuration.all_voters();
             let reached = view.reached_by(leader).and(voters);
-            let needed = needed(configuration, "voters", false);
+            let needed = describe_needed(configuration, "voters", false);
             let missing = all_absent(view.world(), leader, voters.minus(reached));
-            Answer::new(say!("answer-no-quorum", leader, term, needed, missing))
-                .line(Line::LeaderCommits)
-                .then(Question::Elections)
+            QuestionAnswer::new(say!("answer-no-quorum", leader, term, needed, missing))
+                .line(Figure2Line::LeaderCommits)
+                .follow_up(RunQuestion::Elections)
         }
         (None, None) => without_leader(view),
     };
 
     match manual {
-        Some(manual) => Answer::new(manual).join(answer),
+        Some(manual) => QuestionAnswer::new(manual).join(answer),
         None => answer,
     }
 }
 
 /// The servers in a later term than a leader's. They reject its requests (§5.1).
-fn later_than(view: View, leader: &Server) -> ServerSet {
+fn later_than(view: QuestionContext, leader: &Server) -> ServerSet {
     let later = view.world().servers().iter().filter(|server| server.node.term() > leader.node.term());
     later.map(|server| server.node.id()).collect()
 }
 
-fn without_leader(view: View) -> Answer {
+fn without_leader(view: QuestionContext) -> QuestionAnswer {
     let world = view.world();
-    let wins = |id: &crate::raft::ServerId| ballot(world, *id).is_ok_and(|ballot| ballot.wins);
+    let wins = |id: &crate::raft::ServerId| forecast_election(world, *id).is_ok_and(|ballot| ballot.wins);
     let winners: ServerSet = world.ids().filter(wins).collect();
-    let split = split(view);
+    let split = describe_leaderless_terms(view);
     if winners.is_empty() {
         let active = world.servers().iter().filter(|server| server.is_active()).count();
         let of = world.servers().len();
-        return Answer::new(say!("answer-nobody-can-win", all = active == of, active, of))
+        return QuestionAnswer::new(say!("answer-nobody-can-win", all = active == of, active, of))
             .and_some(split)
-            .then(Question::Elections);
+            .follow_up(RunQuestion::Elections);
     }
 
     let text = say!("answer-no-leader-yet", one = winners.len() == 1, servers = winners);
     let next = next_election(view, winners).map(|(server, at)| say!("answer-next-election", server, at));
-    Answer::new(text).and_some(split).and_some(next).then(Question::Elections)
+    QuestionAnswer::new(text).and_some(split).and_some(next).follow_up(RunQuestion::Elections)
 }
 
 /// Lists the terms without a leader since the last successful election. `None` if there are none.
-fn split(view: View) -> Option<Said> {
+fn describe_leaderless_terms(view: QuestionContext) -> Option<LocalizedText> {
     let newest = view.world().servers().iter().map(|server| server.node.term()).max()?;
     let mut terms: Vec<Term> = Vec::new();
     for event in view.events() {
         let Some((server, change)) = event.server.zip(event.change.as_ref()) else { continue };
-        if !stands(server, &change.before, &change.after) {
+        if !starts_election(server, &change.before, &change.after) {
             continue;
         }
         let term = change.after.term;

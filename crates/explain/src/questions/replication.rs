@@ -1,34 +1,36 @@
 //! Replication: why an AppendEntries was rejected, and what a leader sends next.
 
-use super::answer::Answer;
-use super::figure2::Line;
+use super::answer::QuestionAnswer;
+use super::context::QuestionContext;
+use super::figure2::Figure2Line;
 use super::servers;
-use super::view::View;
-use super::{AboutServer, Question};
+use super::{RunQuestion, ServerQuestion};
 use crate::explain::all_absent;
-use crate::i18n::{Arg, say};
-use crate::raft::{Body, Guard, Index, Rule, ServerId, ServerSet, Timer};
-use crate::sim::{Content, Event, What};
+use crate::i18n::{TextArgument, say};
+use crate::raft::{Guard, Index, MessageBody, Rule, ServerId, ServerSet, Timer};
+use crate::sim::{Event, EventKind, PacketContent};
 
-impl AboutServer {
+impl ServerQuestion {
     /// What does the leader send to the server next?
-    pub const NEXT: AboutServer = AboutServer {
+    pub const NEXT: ServerQuestion = ServerQuestion {
         name: "next",
-        answer: next,
+        answer: explain_next_request,
         fits: |view, server| view.world().leader().is_some_and(|leader| leader.node.id() != server.node.id()),
     };
     /// Why did the server reject an AppendEntries?
-    pub const REJECTED: AboutServer = AboutServer {
+    pub const REJECTED: ServerQuestion = ServerQuestion {
         name: "rejected",
-        answer: rejected,
-        fits: |view, server| view.of(server.node.id()).any(|(event, ..)| rejection(event).is_some()),
+        answer: explain_rejection,
+        fits: |view, server| {
+            view.server_history(server.node.id()).any(|(event, ..)| rejection(event).is_some())
+        },
     };
 }
 
 /// Returns the guard that rejected an AppendEntries in this event, if any.
 pub(super) fn rejection(event: &Event) -> Option<&Guard> {
-    let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
-    if !matches!(message.body, Body::AppendEntries { .. }) {
+    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else { return None };
+    if !matches!(message.body, MessageBody::AppendEntries { .. }) {
         return None;
     }
 
@@ -44,53 +46,58 @@ pub(super) fn rejection(event: &Event) -> Option<&Guard> {
 }
 
 /// Explains the server's last rejection of an AppendEntries.
-fn rejected(view: View, id: ServerId) -> Answer {
+fn explain_rejection(view: QuestionContext, id: ServerId) -> QuestionAnswer {
     if view.server(id).is_none() {
-        return servers::missing(view, id);
+        return servers::no_such_server(view, id);
     }
-    let found = view.of(id).find_map(|(event, ..)| Some((event, rejection(event)?)));
+    let found = view.server_history(id).find_map(|(event, ..)| Some((event, rejection(event)?)));
     let Some((event, guard)) = found else {
-        return Answer::new(say!("answer-nothing-rejected", server = id, whole = view.is_whole()));
+        return QuestionAnswer::new(say!(
+            "answer-nothing-rejected",
+            server = id,
+            whole = view.has_whole_trace()
+        ));
     };
 
-    let answer = Answer::new(say!("answer-told", event = view.told(event).text)).by(guard.rule);
+    let answer =
+        QuestionAnswer::new(say!("answer-told", event = view.describe(event).text)).with_rule(guard.rule);
     let answer = match guard.rule {
         Rule::RefuseStaleAppend => answer,
         _ => answer.and(say!("answer-leader-goes-back")),
     };
-    answer.show([event.id]).then(Question::Server(AboutServer::NEXT, id))
+    answer.with_events([event.id]).follow_up(RunQuestion::Server(ServerQuestion::NEXT, id))
 }
 
 /// What the leader sends to a server next.
-fn next(view: View, to: ServerId) -> Answer {
+fn explain_next_request(view: QuestionContext, to: ServerId) -> QuestionAnswer {
     if view.server(to).is_none() {
-        return servers::missing(view, to);
+        return servers::no_such_server(view, to);
     }
     let Some(server) = view.world().leader() else {
-        return Answer::new(say!("answer-nobody-sends", to)).then(Question::Progress);
+        return QuestionAnswer::new(say!("answer-nobody-sends", to)).follow_up(RunQuestion::Progress);
     };
     let (leader, last) = (server.node.id(), server.node.log().last_index());
     if leader == to {
-        return Answer::new(say!("answer-leader-itself", leader));
+        return QuestionAnswer::new(say!("answer-leader-itself", leader));
     }
     let request = server.node.rpc_for(to).zip(server.node.progress(to));
     let Some((request, progress)) = request.filter(|_| server.node.configuration().members().contains(to))
     else {
-        return Answer::new(say!("answer-not-a-member", leader, to));
+        return QuestionAnswer::new(say!("answer-not-a-member", leader, to));
     };
 
     let next = progress.next;
     let text = match &request.body {
-        Body::AppendEntries { entries, .. } if entries.is_empty() => {
+        MessageBody::AppendEntries { entries, .. } if entries.is_empty() => {
             say!("answer-next-heartbeat", leader, to, next, last)
         }
-        Body::AppendEntries { prev_index, prev_term, entries, .. } => {
+        MessageBody::AppendEntries { prev_index, prev_term, entries, .. } => {
             let upto = Index(prev_index.0 + entries.len() as u64);
             let one = upto == next;
             let (prev, term) = (*prev_index, *prev_term);
             say!("answer-next-entries", leader, to, one, next, upto, prev, term)
         }
-        Body::InstallSnapshot { last_index, .. } => {
+        MessageBody::InstallSnapshot { last_index, .. } => {
             let first = server.node.log().first_index();
             say!("answer-next-snapshot", leader, to, upto = *last_index, next, first)
         }
@@ -98,13 +105,13 @@ fn next(view: View, to: ServerId) -> Answer {
     };
 
     let heartbeat = server.timer(Timer::Heartbeat).filter(|_| !view.world().is_manual());
-    let at = heartbeat.map(|timer| say!("answer-sends-at", at = Arg::Moment(timer.fires_us)));
+    let at = heartbeat.map(|timer| say!("answer-sends-at", at = TextArgument::Moment(timer.fires_us)));
     let alone: ServerSet = [to].into_iter().collect();
     let lost = !view.reached_by(leader).contains(to);
     let lost = lost.then(|| say!("answer-will-not-arrive", server = all_absent(view.world(), leader, alone)));
-    Answer::new(text)
+    QuestionAnswer::new(text)
         .and_some(at)
         .and_some(lost)
-        .line(Line::LeaderSends)
-        .then(Question::Server(AboutServer::REJECTED, to))
+        .line(Figure2Line::LeaderSends)
+        .follow_up(RunQuestion::Server(ServerQuestion::REJECTED, to))
 }

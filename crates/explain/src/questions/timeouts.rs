@@ -1,68 +1,74 @@
 //! Why a server started an election: what reset its timer last, and why no heartbeat came.
 
-use super::answer::Answer;
-use super::figure2::Line;
+use super::answer::QuestionAnswer;
+use super::context::QuestionContext;
+use super::figure2::Figure2Line;
 use super::servers;
-use super::view::View;
-use super::{AboutServer, Question};
-use crate::i18n::{Arg, Said, say};
-use crate::raft::{Body, RoleName, ServerId, Timer};
-use crate::sim::{Brief, Content, DropReason, Event, EventId, Running, What};
+use super::{RunQuestion, ServerQuestion};
+use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::raft::{MessageBody, RoleName, ServerId, Timer};
+use crate::sim::{DropReason, Event, EventId, EventKind, PacketContent, RunningTimer, ServerSummary};
 use crate::timeline::Run;
 
-impl AboutServer {
+impl ServerQuestion {
     /// Why did the server start an election?
-    pub const TIMED_OUT: AboutServer = AboutServer {
+    pub const TIMED_OUT: ServerQuestion = ServerQuestion {
         name: "timedOut",
-        answer: timed_out,
-        fits: |view, server| view.of(server.node.id()).any(|(event, ..)| begins_election(event)),
+        answer: explain_timeout,
+        fits: |view, server| view.server_history(server.node.id()).any(|(event, ..)| begins_election(event)),
     };
 }
 
 /// Explains the server's last election timeout.
-fn timed_out(view: View, id: ServerId) -> Answer {
-    let Some(server) = view.server(id) else { return servers::missing(view, id) };
-    let Some((event, before, _)) = view.of(id).find(|(event, ..)| begins_election(event)) else {
-        let answer = say!("answer-no-timeout", server = id, whole = view.is_whole());
+fn explain_timeout(view: QuestionContext, id: ServerId) -> QuestionAnswer {
+    let Some(server) = view.server(id) else { return servers::no_such_server(view, id) };
+    let Some((event, before, _)) = view.server_history(id).find(|(event, ..)| begins_election(event)) else {
+        let answer = say!("answer-no-timeout", server = id, whole = view.has_whole_trace());
         let running = server.timer(Timer::Election).filter(|_| server.is_active());
-        let fires = running.map(|timer| say!("answer-expires", at = Arg::Moment(timer.fires_us)));
-        return Answer::new(answer).and_some(fires);
+        let fires = running.map(|timer| say!("answer-expires", at = TextArgument::Moment(timer.fires_us)));
+        return QuestionAnswer::new(answer).and_some(fires);
     };
-    if !matches!(event.what, What::Fired { .. }) {
+    if !matches!(event.what, EventKind::Fired { .. }) {
         // The election began with the leader's TimeoutNow (D3.10).
-        return Answer::new(say!("answer-told", event = view.told(event).text)).show([event.id]);
+        return QuestionAnswer::new(say!("answer-told", event = view.describe(event).text))
+            .with_events([event.id]);
     }
 
     let stood = before.role == RoleName::Candidate;
-    let line = if stood { Line::CandidateTimeout } else { Line::FollowerTimeout };
-    let at = Arg::Moment(event.at_us);
+    let line = if stood { Figure2Line::CandidateTimeout } else { Figure2Line::FollowerTimeout };
+    let at = TextArgument::Moment(event.at_us);
     if let Some(by_hand) = event.causes[1] {
         let answer = say!("answer-timed-out-by-hand", server = id, at);
-        return Answer::new(answer).line(line).show([event.id, by_hand]);
+        return QuestionAnswer::new(answer).line(line).with_events([event.id, by_hand]);
     }
 
     let reset =
-        event.causes[0].and_then(|cause| resetting(view.run, id, cause)).filter(|it| it.id < event.id);
+        event.causes[0].and_then(|cause| reset_event(view.run, id, cause)).filter(|it| it.id < event.id);
     if event.causes[0].is_some_and(|cause| view.run.event(cause).is_none()) {
         // The trace no longer has the event that reset the timer.
-        return Answer::new(say!("answer-told", event = view.told(event).text)).line(line).show([event.id]);
+        return QuestionAnswer::new(say!("answer-told", event = view.describe(event).text))
+            .line(line)
+            .with_events([event.id]);
     }
 
     let from_us = reset.map_or(0, |reset| reset.at_us);
     let (why, from) = reset.map_or(("began", None), cause_of);
-    let from = from.map_or_else(|| "none".into(), Arg::from);
-    let after = Arg::Time(event.at_us - from_us);
+    let from = from.map_or_else(|| "none".into(), TextArgument::from);
+    let after = TextArgument::Time(event.at_us - from_us);
     let answer = say!("answer-timed-out", server = id, at, after, why, from);
-    let answer = Answer::new(answer).line(line).show([event.id]).show(reset.map(|reset| reset.id));
+    let answer = QuestionAnswer::new(answer)
+        .line(line)
+        .with_events([event.id])
+        .with_events(reset.map(|reset| reset.id));
 
     if stood {
         return answer
             .and(say!("answer-no-majority", term = before.term))
-            .then_at(Question::Term(before.term), event.id);
+            .follow_up_at(RunQuestion::Term(before.term), event.id);
     }
     match before.leader.filter(|leader| *leader != id) {
         None => answer.and(say!("answer-knew-no-leader", server = id)),
-        Some(leader) => silence(view.until(event.id), answer, leader, id, from_us),
+        Some(leader) => explain_silent_leader(view.until(event.id), answer, leader, id, from_us),
     }
 }
 
@@ -73,29 +79,29 @@ fn begins_election(event: &Event) -> bool {
         return false;
     };
     match &event.what {
-        What::Fired { timer } => *timer == Timer::Election,
-        What::Delivered { content: Content::Raft(message), .. } => {
-            matches!(message.body, Body::TimeoutNow) && change.after.term > change.before.term
+        EventKind::Fired { timer } => *timer == Timer::Election,
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => {
+            matches!(message.body, MessageBody::TimeoutNow) && change.after.term > change.before.term
         }
         _ => false,
     }
 }
 
 /// Returns the event that reset the server's timer. The initial timers have no such event.
-fn resetting(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
+fn reset_event(run: &Run, id: ServerId, cause: EventId) -> Option<&Event> {
     run.event(cause).map(|event| &**event).filter(|event| event.server == Some(id))
 }
 
 /// Returns the catalogue selector for what reset the election timer, and the sender if it was a message.
 #[must_use]
-pub fn reset_by(run: &Run, id: ServerId, timer: &Running) -> (&'static str, Option<ServerId>) {
+pub fn reset_by(run: &Run, id: ServerId, timer: &RunningTimer) -> (&'static str, Option<ServerId>) {
     // Check the cause too: in manual mode, many events happen at time 0.
     if timer.from_us == 0 && timer.cause == EventId(0) {
         return ("began", None);
     }
     // The replacement of a wiped server starts in an event of the wiped server.
     let otherwise = if run.event(timer.cause).is_some() { "started" } else { "unknown" };
-    resetting(run, id, timer.cause).map_or((otherwise, None), cause_of)
+    reset_event(run, id, timer.cause).map_or((otherwise, None), cause_of)
 }
 
 fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
@@ -106,30 +112,39 @@ fn cause_of(event: &Event) -> (&'static str, Option<ServerId>) {
     let voted = |from| change.is_some_and(|change| change.after.voted_for == Some(from));
 
     match &event.what {
-        What::Delivered { content: Content::Raft(message), .. } => match message.body {
-            Body::AppendEntries { .. } | Body::InstallSnapshot { .. } => ("heard", Some(message.from)),
-            Body::RequestVote { .. } if voted(message.from) => ("voted", Some(message.from)),
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => match message.body {
+            MessageBody::AppendEntries { .. } | MessageBody::InstallSnapshot { .. } => {
+                ("heard", Some(message.from))
+            }
+            MessageBody::RequestVote { .. } if voted(message.from) => ("voted", Some(message.from)),
             // Only with `voteTimerOnlyOnGrant` off.
-            Body::RequestVote { .. } if !stepped_down => ("refused", Some(message.from)),
+            MessageBody::RequestVote { .. } if !stepped_down => ("refused", Some(message.from)),
             // The last pre-vote and a transfer both start an election without a timeout (D9.6, D3.10).
-            Body::PreVoteReply { .. } | Body::TimeoutNow if stands => ("candidate", None),
+            MessageBody::PreVoteReply { .. } | MessageBody::TimeoutNow if stands => ("candidate", None),
             _ => ("followed", None),
         },
-        What::Fired { timer: Timer::Election } => ("stood", None),
+        EventKind::Fired { timer: Timer::Election } => ("stood", None),
         // CheckQuorum, with `standAfterLoss`.
-        What::Fired { .. } if stands => ("candidate", None),
-        What::Acted { .. } if !stepped_down => ("started", None),
+        EventKind::Fired { .. } if stands => ("candidate", None),
+        EventKind::Acted { .. } if !stepped_down => ("started", None),
         _ => ("followed", None),
     }
 }
 
 /// Why a leader was not heard since the timer was reset.
-fn silence(view: View, answer: Answer, leader: ServerId, server: ServerId, since_us: u64) -> Answer {
-    let last = view.of(leader).next().map(|(_, _, after)| after);
-    let change =
-        |was: fn(&Brief) -> bool| view.of(leader).find(|(_, before, after)| was(before) && !was(after));
-    let why = |why: &'static str, event: &Event| -> Said {
-        say!("answer-silence", why, leader, server, at = Arg::Moment(event.at_us))
+fn explain_silent_leader(
+    view: QuestionContext,
+    answer: QuestionAnswer,
+    leader: ServerId,
+    server: ServerId,
+    since_us: u64,
+) -> QuestionAnswer {
+    let last = view.server_history(leader).next().map(|(_, _, after)| after);
+    let change = |was: fn(&ServerSummary) -> bool| {
+        view.server_history(leader).find(|(_, before, after)| was(before) && !was(after))
+    };
+    let why = |why: &'static str, event: &Event| -> LocalizedText {
+        say!("answer-silence", why, leader, server, at = TextArgument::Moment(event.at_us))
     };
     let (name, event) = match last {
         Some(after) if !after.up => ("down", change(|it| it.up).map(|(event, ..)| event)),
@@ -137,30 +152,32 @@ fn silence(view: View, answer: Answer, leader: ServerId, server: ServerId, since
         Some(after) if after.role != RoleName::Leader => {
             ("stepped-down", change(|it| it.role == RoleName::Leader).map(|(event, ..)| event))
         }
-        _ => dropped(view, leader, server, since_us).unwrap_or(("late", None)),
+        _ => last_dropped(view, leader, server, since_us).unwrap_or(("late", None)),
     };
 
     let Some(event) = event else {
-        let interval = Arg::Time(view.world().options().heartbeat_us);
+        let interval = TextArgument::Time(view.world().options().heartbeat_us);
         return answer.and(say!("answer-late-heartbeat", leader, interval));
     };
-    let answer = answer.and(why(name, event)).show([event.id]);
+    let answer = answer.and(why(name, event)).with_events([event.id]);
     match name {
-        "stepped-down" => answer.then_at(Question::Server(AboutServer::STEPPED_DOWN, leader), event.id),
-        _ => answer.then_at(Question::Event(event.id), event.id),
+        "stepped-down" => {
+            answer.follow_up_at(RunQuestion::Server(ServerQuestion::STEPPED_DOWN, leader), event.id)
+        }
+        _ => answer.follow_up_at(RunQuestion::Event(event.id), event.id),
     }
 }
 
 /// The last message of the leader that did not arrive, and why it did not.
-fn dropped(
-    view: View<'_>,
+fn last_dropped(
+    view: QuestionContext<'_>,
     leader: ServerId,
     server: ServerId,
     since_us: u64,
 ) -> Option<(&'static str, Option<&Event>)> {
     let since = view.events().take_while(|event| event.at_us >= since_us);
     let mut lost = since.filter_map(|event| match &event.what {
-        What::Dropped { message, reason, .. }
+        EventKind::Dropped { message, reason, .. }
             if message.from.server() == Some(leader) && message.to.server() == Some(server) =>
         {
             Some((*reason, event))

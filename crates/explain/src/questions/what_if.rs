@@ -1,13 +1,13 @@
 //! Answers what would happen if a message were dropped, delayed or delivered first, by simulating copies of
 //! the run.
 
-use super::answer::{Answer, Shown};
-use super::view::View;
-use super::{Fate, Question};
-use crate::explain::{Scene, difference, sentence};
-use crate::i18n::{Arg, say};
-use crate::sim::{Action, Content, Event, EventId, Packet, PacketName, What};
-use crate::timeline::compare::{Comparing, Difference};
+use super::answer::{DemonstrationRun, QuestionAnswer};
+use super::context::QuestionContext;
+use super::{RunQuestion, WhatIfDelivery};
+use crate::explain::{TraceContext, difference, sentence};
+use crate::i18n::{TextArgument, say};
+use crate::sim::{Action, Event, EventId, EventKind, Packet, PacketContent, PacketName};
+use crate::timeline::compare::{FinalDifference, RunComparer};
 use crate::timeline::{RUN_US_MAX, Run};
 use std::sync::Arc;
 
@@ -16,28 +16,28 @@ const TIMEOUTS: u64 = 2;
 /// The most events that are searched for a message's delivery.
 const LOOK_BACK: usize = 4000;
 /// The most differences that an answer lists.
-const TOLD_MAX: usize = 12;
+const LISTED_MAX: usize = 12;
 
 /// Simulates the run with and without the change to a message in flight, and lists the differences.
-pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
+pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDelivery) -> QuestionAnswer {
     let run = view.run;
     let world = run.world();
     if world.network().packet(message).is_none() {
-        return Answer::new(say!("answer-not-on-its-way"));
+        return QuestionAnswer::new(say!("answer-not-on-its-way"));
     }
 
     let timeout_us = world.options().election.max_us;
     let until_us = (world.now_us() + TIMEOUTS * timeout_us).min(RUN_US_MAX);
     let mut other = run.clone();
     let action = match fate {
-        Fate::Dropped => Action::Drop { message },
-        Fate::Late => Action::Hold { message },
-        Fate::First => Action::Deliver { message },
+        WhatIfDelivery::Dropped => Action::Drop { message },
+        WhatIfDelivery::Late => Action::Hold { message },
+        WhatIfDelivery::First => Action::Deliver { message },
     };
     if let Err(refusal) = other.act(action) {
-        return Answer::new(say!("answer-cannot-try", why = refusal.said()));
+        return QuestionAnswer::new(say!("answer-cannot-try", why = refusal.said()));
     }
-    if fate == Fate::Late {
+    if fate == WhatIfDelivery::Late {
         other.run_until(world.now_us() + world.options().election.min_us);
         // In manual mode no time passes, so the message never arrives.
         let _ = other.act(Action::Release { message });
@@ -48,26 +48,26 @@ pub(super) fn what_if(view: View, message: PacketName, fate: Fate) -> Answer {
     usual.run_until(until_us);
 
     let differences = compare(run, &usual, &other);
-    let (count, after) = (differences.len(), Arg::Time(until_us - world.now_us()));
+    let (count, after) = (differences.len(), TextArgument::Time(until_us - world.now_us()));
     let names = [say!("answer-run-usual"), say!("answer-run-other", fate = fate.name())].map(String::from);
     let names = names.each_ref().map(String::as_str);
-    let answer = Answer::new(say!("answer-what-if", count, after));
-    let told = differences.iter().take(TOLD_MAX);
-    let mut answer = told.fold(answer, |answer, it| answer.point(difference(it, names)));
-    answer.run = Some(Box::new(Shown::since(&other, world.events())));
+    let answer = QuestionAnswer::new(say!("answer-what-if", count, after));
+    let told = differences.iter().take(LISTED_MAX);
+    let mut answer = told.fold(answer, |answer, it| answer.with_detail(difference(it, names)));
+    answer.run = Some(Box::new(DemonstrationRun::since(&other, world.events())));
 
-    Fate::ALL
+    WhatIfDelivery::ALL
         .into_iter()
         .filter(|other| *other != fate)
-        .fold(answer, |answer, fate| answer.then(Question::WhatIf(message, fate)))
+        .fold(answer, |answer, fate| answer.follow_up(RunQuestion::WhatIf(message, fate)))
 }
 
 /// Compares the final states of two continuations of `from`, ignoring their lengths.
-fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<Difference> {
-    let mut comparing = Comparing::onwards(from, [usual.recording(), other.recording()]);
-    let result = comparing.go_on(u64::MAX);
+fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<FinalDifference> {
+    let mut comparing = RunComparer::onwards(from, [usual.recording(), other.recording()]);
+    let result = comparing.advance(u64::MAX);
     let mut differences = result.map(|result| result.differences).unwrap_or_default();
-    differences.retain(|difference| !matches!(difference, Difference::Length(_)));
+    differences.retain(|difference| !matches!(difference, FinalDifference::Length(_)));
     differences
 }
 
@@ -76,7 +76,9 @@ fn compare(from: &Run, usual: &Run, other: &Run) -> Vec<Difference> {
 #[must_use]
 pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<PacketName>)> {
     let arrived = |event: &Arc<Event>| match &event.what {
-        What::Delivered { message: name, content } if *name == message => Some((event.id, content.clone())),
+        EventKind::Delivered { message: name, content } if *name == message => {
+            Some((event.id, content.clone()))
+        }
         _ => None,
     };
     let (event, request) = run.events().iter().rev().take(LOOK_BACK).find_map(arrived)?;
@@ -84,9 +86,11 @@ pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<Packe
     let answers = |packet: &&Packet| {
         let back = packet.name.from == message.to && packet.name.to == message.from;
         back && match (&request, &packet.content) {
-            (Content::Request { serial: asked, .. }, Content::Response { serial, .. }) => asked == serial,
+            (PacketContent::Request { serial: asked, .. }, PacketContent::Response { serial, .. }) => {
+                asked == serial
+            }
             // A reply may have waited for the disk: then another event sent it.
-            (Content::Raft(request), Content::Raft(reply)) => {
+            (PacketContent::Raft(request), PacketContent::Raft(reply)) => {
                 let caused = packet.cause == event || packet.also == Some(event);
                 caused && request.is_request() && !reply.is_request()
             }
@@ -103,10 +107,10 @@ pub fn reply_to(run: &Run, message: PacketName) -> Option<(EventId, Option<Packe
 pub fn arrival(run: &Run, message: PacketName) -> Result<(Arc<Event>, String), String> {
     let mut copy = run.clone();
     copy.act(Action::Deliver { message }).map_err(|refusal| refusal.to_string())?;
-    let arrives = |event: &&Arc<Event>| matches!(&event.what, What::Delivered { message: name, .. } if *name == message);
+    let arrives = |event: &&Arc<Event>| matches!(&event.what, EventKind::Delivered { message: name, .. } if *name == message);
     let event = copy.events().iter().rev().find(arrives).cloned();
     // A run may keep no events.
     let event = event.ok_or_else(|| String::from(say!("event-bare")))?;
-    let text = sentence(&event, Scene::of(&copy)).to_string();
+    let text = sentence(&event, TraceContext::of(&copy)).to_string();
     Ok((event, text))
 }

@@ -1,18 +1,18 @@
 //! Counts the events of fuzzed runs by kind, to show which faults and features they exercised.
 
-use super::fault_run::Calmed;
-use crate::check::Checker;
+use super::fault_run::HealedServers;
+use crate::check::PropertyChecker;
 use crate::collections::Map;
-use crate::raft::{Body, Guard, Payload, Rule, Term, Timer};
-use crate::sim::{Action, Content, DropReason, Event, Outcome, What, World};
+use crate::raft::{Guard, MessageBody, Payload, Rule, Term, Timer};
+use crate::sim::{Action, DropReason, Event, EventKind, PacketContent, RequestOutcome, World};
 use serde::Serialize;
 
 /// Named event counters, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
-pub struct Counts(Map<&'static str, u64>);
+pub struct EventCounts(Map<&'static str, u64>);
 
-impl Counts {
+impl EventCounts {
     /// Adds `times` to the count of `what`.
     pub fn count(&mut self, what: &'static str, times: u64) {
         // Fast path: a name usually comes from one string literal, and addresses compare faster than text.
@@ -25,7 +25,7 @@ impl Counts {
     }
 
     /// Adds all counts of `other`.
-    pub fn add(&mut self, other: &Counts) {
+    pub fn add(&mut self, other: &EventCounts) {
         other.iter().for_each(|(what, times)| self.count(what, times));
     }
 
@@ -63,50 +63,50 @@ impl Counts {
     /// Counts an event, if it is a notable one.
     pub fn happened(&mut self, event: &Event) {
         let what = match &event.what {
-            What::Acted { refused: Some(_), .. } => Some("actions that did nothing"),
-            What::Acted { action, refused: None } => of_action(action),
-            What::Delivered { message, content } => {
+            EventKind::Acted { refused: Some(_), .. } => Some("actions that did nothing"),
+            EventKind::Acted { action, refused: None } => action_counter(action),
+            EventKind::Delivered { message, content } => {
                 if message.copy > 0 {
                     self.count("second copies that arrived", 1);
                 }
-                of_content(content)
+                message_counter(content)
             }
-            What::Dropped { reason, .. } => Some(match reason {
+            EventKind::Dropped { reason, .. } => Some(match reason {
                 DropReason::Lost => "messages lost",
                 DropReason::Cut => "messages cut off",
                 DropReason::Down => "messages to servers that were down",
                 DropReason::ByHand => "messages dropped by hand",
             }),
-            What::Fired { timer: Timer::Election } => Some("election timeouts"),
-            What::Fired { timer: Timer::LeaseA | Timer::LeaseB } => Some("leases run out"),
-            What::Fired { timer: Timer::CatchUp } => Some("slow rounds of catching up"),
-            What::Synced { .. } => Some("writes"),
+            EventKind::Fired { timer: Timer::Election } => Some("election timeouts"),
+            EventKind::Fired { timer: Timer::LeaseA | Timer::LeaseB } => Some("leases run out"),
+            EventKind::Fired { timer: Timer::CatchUp } => Some("slow rounds of catching up"),
+            EventKind::Synced { .. } => Some("writes"),
             _ => None,
         };
 
         let finished = event.finished.as_ref().map(|finished| match finished.outcome {
-            Outcome::Done(_) => "requests done",
-            Outcome::Failed => "requests failed",
-            Outcome::Unknown => "requests of unknown outcome",
+            RequestOutcome::Done(_) => "requests done",
+            RequestOutcome::Failed => "requests failed",
+            RequestOutcome::Unknown => "requests of unknown outcome",
         });
         [what, finished].into_iter().flatten().for_each(|what| self.count(what, 1));
     }
 
     /// Counts which servers were healed at the end of a run.
-    pub fn subsided(&mut self, ended: Option<Calmed>) {
+    pub fn count_healing(&mut self, ended: Option<HealedServers>) {
         let what = match ended {
             None => return,
-            Some(Calmed::Everyone) => "storms that ended for everyone",
-            Some(Calmed::Majority { .. }) => "storms that ended for a majority",
+            Some(HealedServers::Everyone) => "storms that ended for everyone",
+            Some(HealedServers::Majority { .. }) => "storms that ended for a majority",
         };
         self.count(what, 1);
-        if let Some(Calmed::Majority { disturbed: true, .. }) = ended {
+        if let Some(HealedServers::Majority { disturbed: true, .. }) = ended {
             self.count("majorities that hear others", 1);
         }
     }
 
     /// Adds the totals of a finished run.
-    pub fn ended(&mut self, world: &World, checker: &Checker) {
+    pub fn ended(&mut self, world: &World, checker: &PropertyChecker) {
         self.count("events", world.events());
         self.count("entries committed", checker.committed().0);
         let led = checker.leaders().filter(|&(term, _)| term > Term(0)).count();
@@ -115,7 +115,7 @@ impl Counts {
     }
 }
 
-fn of_action(action: &Action) -> Option<&'static str> {
+fn action_counter(action: &Action) -> Option<&'static str> {
     Some(match action {
         Action::Crash { .. } => "crashes",
         Action::Tear { .. } => "writes torn",
@@ -146,14 +146,14 @@ fn of_action(action: &Action) -> Option<&'static str> {
     })
 }
 
-fn of_content(content: &Content) -> Option<&'static str> {
-    let Content::Raft(message) = content else { return None };
+fn message_counter(content: &PacketContent) -> Option<&'static str> {
+    let PacketContent::Raft(message) = content else { return None };
     Some(match &message.body {
-        Body::InstallSnapshot { .. } => "pieces of snapshots",
-        Body::TimeoutNow => "requests to stand at once",
-        Body::ReadIndex { .. } => "requests for a ReadIndex",
-        Body::PreVote { .. } => "questions before standing",
-        Body::AppendEntries { entries, .. }
+        MessageBody::InstallSnapshot { .. } => "pieces of snapshots",
+        MessageBody::TimeoutNow => "requests to stand at once",
+        MessageBody::ReadIndex { .. } => "requests for a ReadIndex",
+        MessageBody::PreVote { .. } => "questions before standing",
+        MessageBody::AppendEntries { entries, .. }
             if entries.iter().any(|entry| matches!(entry.payload, Payload::Configuration(_))) =>
         {
             "configurations delivered"

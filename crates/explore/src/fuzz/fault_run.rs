@@ -1,58 +1,58 @@
 //! One run with random faults: injects a plan from [`chaos`] into a world, perturbs messages, and finally
 //! heals the cluster.
 
-use crate::check::Checker;
+use crate::check::PropertyChecker;
 use crate::kv::Op;
-use crate::raft::{Observer, Rules, ServerSet};
-use crate::sim::chaos::{self, Calm, Hand};
-use crate::sim::{Action, Options, Seed, Setup, Watch, World};
-use crate::timeline::{ACTIONS_MAX, Stamped, moment};
+use crate::raft::{GuardObserver, Rules, ServerSet};
+use crate::sim::chaos::{self, Adversary, MajorityHealing};
+use crate::sim::{Action, Seed, Setup, SimOptions, World, WorldObserver};
+use crate::timeline::{ACTIONS_MAX, TimedAction, moment};
 use serde::{Deserialize, Serialize};
 
 /// The default time during which faults are injected, in microseconds: a minute.
-pub const STORM_US: u64 = 60_000_000;
+pub const FAULT_DURATION_US: u64 = 60_000_000;
 
 /// How long a run continues after the faults are healed, in microseconds. It is long enough to check more
 /// than once that the healed servers elect a leader in time.
 pub const ENDING_US: u64 = 20_000_000;
 
 /// The adversary stops after this many actions, which leaves room in the recording for the planned faults.
-const BY_HAND_MAX: usize = ACTIONS_MAX / 2;
+const ADVERSARY_ACTIONS_MAX: usize = ACTIONS_MAX / 2;
 
 /// When the first client request follows the healing, and the time between requests, in microseconds.
 const FIRST_REQUEST_US: u64 = 1_000_000;
 const REQUEST_INTERVAL_US: usize = 6_000_000;
 
 /// A cluster's setup, and the planned actions with their times in microseconds, in order.
-pub type Script = (Setup, Vec<(u64, Action)>);
+pub type FaultScript = (Setup, Vec<(u64, Action)>);
 
 /// Which kinds of faults and features a fuzzed run uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Plan {
+pub enum FaultPlan {
     /// The faults that basic Raft (Figure 2) must survive ([`chaos::plan`]).
     #[default]
     Figure2,
-    /// Those faults, and all extensions of the dissertation ([`chaos::plan_of_all`]).
+    /// Those faults, and all extensions of the dissertation ([`chaos::plan_with_extensions`]).
     All,
 }
 
-impl Plan {
+impl FaultPlan {
     /// Samples the setup and the faults for `seed`, with the rules in `off` switched off. If `servers` is 0,
     /// the cluster's size is random. `adjust` can override the options, both at the start and in each action
     /// that changes them.
     #[must_use]
-    pub fn draw(
+    pub fn sample(
         self,
         seed: u64,
         servers: u8,
         until_us: u64,
         off: Rules,
-        adjust: impl Fn(&mut Options),
-    ) -> Script {
+        adjust: impl Fn(&mut SimOptions),
+    ) -> FaultScript {
         let (mut setup, mut actions) = match self {
-            Plan::Figure2 => chaos::plan(Seed(seed), servers, until_us),
-            Plan::All => chaos::plan_of_all(Seed(seed), servers, until_us),
+            FaultPlan::Figure2 => chaos::plan(Seed(seed), servers, until_us),
+            FaultPlan::All => chaos::plan_with_extensions(Seed(seed), servers, until_us),
         };
 
         setup.rules_off = off;
@@ -69,13 +69,13 @@ impl Plan {
 /// Which servers are healed when fault injection ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Ending {
+pub enum HealingMode {
     /// The seed chooses between `Healed` and `Majority`.
     #[default]
     Drawn,
     /// Everything heals ([`chaos::calm`]).
     Healed,
-    /// Only a random majority heals, and all other faults stay ([`chaos::calm_majority`]); where there is no
+    /// Only a random majority heals, and all other faults stay ([`chaos::heal_majority`]); where there is no
     /// majority without everyone, everything heals.
     Majority,
     /// Nothing heals: the run ends with its last fault.
@@ -84,7 +84,7 @@ pub enum Ending {
 
 /// The servers that were healed when fault injection ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Calmed {
+pub enum HealedServers {
     /// Everything has healed.
     Everyone,
     /// Only a majority has healed.
@@ -97,9 +97,9 @@ pub enum Calmed {
 }
 
 /// An observer of a run with faults. It checks Raft's properties, and can stop the run.
-pub trait Judge: Watch {
+pub trait FaultRunObserver: WorldObserver {
     /// Returns the checker of Raft's properties.
-    fn checker(&self) -> &Checker;
+    fn checker(&self) -> &PropertyChecker;
 
     /// Returns whether the run should stop. By default it stops at the first violation.
     fn is_over(&self) -> bool {
@@ -107,8 +107,8 @@ pub trait Judge: Watch {
     }
 }
 
-impl Judge for Checker {
-    fn checker(&self) -> &Checker {
+impl FaultRunObserver for PropertyChecker {
+    fn checker(&self) -> &PropertyChecker {
         self
     }
 }
@@ -116,22 +116,26 @@ impl Judge for Checker {
 /// Applies the planned `actions` and runs until `until_us`, or until the observer asks to stop.
 ///
 /// Between the planned actions it adds some that depend on the current state: it perturbs a message in flight
-/// ([`chaos::meddle`]), or lets an adversary take several steps ([`Hand`]). Returns all actions, which
+/// ([`chaos::perturb_message`]), or lets an adversary take several steps ([`Adversary`]). Returns all actions, which
 /// together with the setup form the run's recording.
-pub fn weather<J: Judge>(
+pub fn inject_faults<J: FaultRunObserver>(
     world: &mut World,
     actions: Vec<(u64, Action)>,
     until_us: u64,
     observer: &mut J,
-) -> Vec<Stamped> {
+) -> Vec<TimedAction> {
     let changes_members = actions.iter().any(|(_, action)| matches!(action, Action::Change { .. }));
     let mut done = Vec::new();
     for (number, (at_us, action)) in actions.into_iter().enumerate() {
         world.run_until(at_us, observer);
-        act(world, action, observer, &mut done);
+        act_and_record(world, action, observer, &mut done);
         match number % 3 {
-            0 if done.len() < BY_HAND_MAX => take_in_hand(world, changes_members, observer, &mut done),
-            1 => chaos::meddle(world).into_iter().for_each(|action| act(world, action, observer, &mut done)),
+            0 if done.len() < ADVERSARY_ACTIONS_MAX => {
+                run_adversary(world, changes_members, observer, &mut done)
+            }
+            1 => chaos::perturb_message(world)
+                .into_iter()
+                .for_each(|action| act_and_record(world, action, observer, &mut done)),
             _ => {}
         }
         if observer.is_over() {
@@ -144,17 +148,17 @@ pub fn weather<J: Judge>(
 }
 
 /// Lets the adversary take some protocol steps while the clock is stopped.
-fn take_in_hand<J: Judge>(
+fn run_adversary<J: FaultRunObserver>(
     world: &mut World,
     changes_members: bool,
     observer: &mut J,
-    done: &mut Vec<Stamped>,
+    done: &mut Vec<TimedAction>,
 ) {
-    let mut adversary = Hand::new(world, changes_members);
+    let mut adversary = Adversary::new(world, changes_members);
     while !observer.is_over()
         && let Some(action) = adversary.next(world)
     {
-        act(world, action, observer, done);
+        act_and_record(world, action, observer, done);
         match world.is_manual() {
             true if adversary.interrupts() => {}
             true if adversary.slow => drop(world.step(observer)),
@@ -165,33 +169,35 @@ fn take_in_hand<J: Judge>(
 }
 
 /// Heals the faults and runs for another [`ENDING_US`], with occasional client requests. Appends its actions
-/// to `done`. Returns the healed servers, or `None` for [`Ending::Never`].
-pub fn subside<J: Judge>(
+/// to `done`. Returns the healed servers, or `None` for [`HealingMode::Never`].
+pub fn heal_and_settle<J: FaultRunObserver>(
     world: &mut World,
-    ending: Ending,
+    ending: HealingMode,
     observer: &mut J,
-    done: &mut Vec<Stamped>,
-) -> Option<Calmed> {
+    done: &mut Vec<TimedAction>,
+) -> Option<HealedServers> {
     let of_majority = match ending {
-        Ending::Never => return None,
-        Ending::Healed => false,
-        Ending::Majority => true,
-        Ending::Drawn => chaos::heals_a_majority_only(world.setup().seed),
+        HealingMode::Never => return None,
+        HealingMode::Healed => false,
+        HealingMode::Majority => true,
+        HealingMode::Drawn => chaos::heals_a_majority_only(world.setup().seed),
     };
 
-    let calm = of_majority.then(|| chaos::calm_majority(world)).flatten();
+    let calm = of_majority.then(|| chaos::heal_majority(world)).flatten();
     let (ended, actions) = match calm {
-        Some(Calm { majority, disturbed, actions }) => (Calmed::Majority { majority, disturbed }, actions),
-        None => (Calmed::Everyone, chaos::calm(world)),
+        Some(MajorityHealing { majority, disturbed, actions }) => {
+            (HealedServers::Majority { majority, disturbed }, actions)
+        }
+        None => (HealedServers::Everyone, chaos::heal_all(world)),
     };
-    actions.into_iter().for_each(|action| act(world, action, observer, done));
+    actions.into_iter().for_each(|action| act_and_record(world, action, observer, done));
 
     let among = match ended {
-        Calmed::Everyone => world.ids().collect(),
-        Calmed::Majority { majority, .. } => majority,
+        HealedServers::Everyone => world.ids().collect(),
+        HealedServers::Majority { majority, .. } => majority,
     };
-    let last_fault = chaos::last_blow(world, among);
-    last_fault.into_iter().for_each(|action| act(world, action, observer, done));
+    let last_fault = chaos::final_fault(world, among);
+    last_fault.into_iter().for_each(|action| act_and_record(world, action, observer, done));
 
     let begin_us = world.now_us();
     let until_us = world.now_us() + ENDING_US;
@@ -200,7 +206,7 @@ pub fn subside<J: Judge>(
         world.run_until(at_us, observer);
         let put = Op::Put { key: key(), value: at_us.to_string() };
         for op in [put, Op::Get { key: key() }] {
-            act(world, Action::Submit { op, to: None, mode: None, client: None }, observer, done);
+            act_and_record(world, Action::Submit { op, to: None, mode: None, client: None }, observer, done);
         }
         if observer.is_over() {
             return Some(ended);
@@ -211,9 +217,14 @@ pub fn subside<J: Judge>(
     Some(ended)
 }
 
-fn act<W: Watch + Observer>(world: &mut World, action: Action, watch: &mut W, done: &mut Vec<Stamped>) {
+fn act_and_record<W: WorldObserver + GuardObserver>(
+    world: &mut World,
+    action: Action,
+    watch: &mut W,
+    done: &mut Vec<TimedAction>,
+) {
     let when = moment(world);
     // A refused action is recorded too, and replays as the same refusal.
     let _ = world.act(&action, watch);
-    done.push(Stamped { when, action });
+    done.push(TimedAction { when, action });
 }

@@ -1,14 +1,16 @@
 //! The fuzzer: one timed run with random faults for each seed, until a property is violated or a goal holds.
 //! The seed reproduces the run.
 
-use super::event_counts::Counts;
-use super::fault_run::{Ending, Judge, Plan, STORM_US, Script, subside, weather};
+use super::event_counts::EventCounts;
+use super::fault_run::{
+    FAULT_DURATION_US, FaultPlan, FaultRunObserver, FaultScript, HealingMode, heal_and_settle, inject_faults,
+};
 use super::parallel_seeds::for_seeds;
-use super::target::{Seeker, Target};
-use crate::check::{Checker, Property, Violation};
-use crate::raft::{Guard, Observer, Rules};
-use crate::sim::{Event, Options, Stepped, Watch, World};
-use crate::timeline::{Recording, Run, Stamped, Start, moment};
+use super::target::{FuzzTarget, TargetMonitor};
+use crate::check::{Property, PropertyChecker, Violation};
+use crate::raft::{Guard, GuardObserver, Rules};
+use crate::sim::{Event, SimOptions, StepReport, World, WorldObserver};
+use crate::timeline::{Recording, Run, StartState, TimedAction, moment};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -17,43 +19,43 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The settings of the fuzzer: its seeds, its faults and its target.
 #[derive(Clone, Debug)]
-pub struct Hunt {
+pub struct FuzzConfig {
     /// The seeds, one for each run.
     pub seeds: Range<u64>,
     /// A run that every fuzzed run continues, with its servers, options and rules. If `None`, each seed
     /// starts a new cluster.
     pub from: Option<Arc<Run>>,
     /// Which faults are injected.
-    pub plan: Plan,
+    pub plan: FaultPlan,
     /// The number of servers, or 0 to sample it from the seed.
     pub servers: u8,
     /// How long faults are injected, in simulated microseconds.
     pub until_us: u64,
     /// Which servers are healed afterwards. If any are, the run continues for [`ENDING_US`](crate::ENDING_US).
-    pub ending: Ending,
+    pub ending: HealingMode,
     /// The rules that are off.
     pub off: Rules,
     /// The violation or goal to look for.
-    pub target: Target,
+    pub target: FuzzTarget,
     /// Whether to continue after the first run that reaches the target.
     pub all: bool,
     /// Set this flag to cancel fuzzing. A run that is in progress is discarded.
     pub stop: Arc<AtomicBool>,
 }
 
-impl Hunt {
+impl FuzzConfig {
     /// Returns settings that look for any violation, with a minute of faults for each seed.
     #[must_use]
-    pub fn new(seeds: Range<u64>) -> Hunt {
-        Hunt {
+    pub fn new(seeds: Range<u64>) -> FuzzConfig {
+        FuzzConfig {
             seeds,
             from: None,
-            plan: Plan::default(),
+            plan: FaultPlan::default(),
             servers: 0,
-            until_us: STORM_US,
-            ending: Ending::default(),
+            until_us: FAULT_DURATION_US,
+            ending: HealingMode::default(),
             off: Rules::ALL_ON,
-            target: Target::Any,
+            target: FuzzTarget::Any,
             all: false,
             stop: Arc::default(),
         }
@@ -63,21 +65,21 @@ impl Hunt {
 /// The result of fuzzing. It depends only on the settings, not on the number of threads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Report {
+pub struct FuzzReport {
     /// How many runs there were.
     pub runs: u64,
     /// The total length of all runs, in simulated microseconds.
     pub simulated_us: u64,
     /// How often each kind of event occurred.
-    pub counts: Counts,
+    pub counts: EventCounts,
     /// The number of runs that reached the target.
     pub hits: u64,
     /// For each property, the number of runs in which it was the first to be violated.
     pub violations: BTreeMap<Property, u64>,
     /// The run with the lowest seed that reached the target.
-    pub first: Option<Hit>,
+    pub first: Option<FuzzFinding>,
     /// The run with the lowest seed that did not reach the target.
-    pub held: Option<Hit>,
+    pub held: Option<FuzzFinding>,
     /// Whether fuzzing was cancelled.
     pub cancelled: bool,
 }
@@ -85,7 +87,7 @@ pub struct Report {
 /// A fuzzed run that the report keeps as an example, whether or not it reached the target.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Hit {
+pub struct FuzzFinding {
     /// The seed that reproduces the run.
     pub seed: u64,
     /// The run's first violation, if any.
@@ -96,16 +98,17 @@ pub struct Hit {
 
 /// Runs the fuzzer. `adjust` can override the options of each run. After each run, `progress` receives the
 /// report so far, and returns whether to continue.
-pub fn hunt(
-    config: &Hunt,
+pub fn fuzz_seeds(
+    config: &FuzzConfig,
     threads: usize,
-    adjust: impl Fn(&mut Options) + Sync,
-    mut progress: impl FnMut(&Report) -> bool + Send,
-) -> Report {
-    let mut report = Report::default();
+    adjust: impl Fn(&mut SimOptions) + Sync,
+    mut progress: impl FnMut(&FuzzReport) -> bool + Send,
+) -> FuzzReport {
+    let mut report = FuzzReport::default();
     let servers = config.from.as_ref().map_or(config.servers, |run| run.world().servers().len() as u8);
-    let work =
-        |seed| run(config, seed, config.plan.draw(seed, servers, config.until_us, config.off, &adjust));
+    let work = |seed| {
+        run_seed(config, seed, config.plan.sample(seed, servers, config.until_us, config.off, &adjust))
+    };
 
     for_seeds(config.seeds.clone(), threads, work, |_, result| {
         let Some(result) = result else {
@@ -113,7 +116,7 @@ pub fn hunt(
             return false;
         };
 
-        report.take(result);
+        report.add_result(result);
         let enough = report.hits > 0 && !config.all;
         report.cancelled = !progress(&report) && !enough;
         !enough && !report.cancelled
@@ -122,16 +125,16 @@ pub fn hunt(
 }
 
 /// The result of the run of one seed.
-struct Ran {
+struct SeedResult {
     simulated_us: u64,
-    counts: Counts,
+    counts: EventCounts,
     first: Option<Property>,
     found: bool,
-    run: Hit,
+    run: FuzzFinding,
 }
 
-impl Report {
-    fn take(&mut self, result: Ran) {
+impl FuzzReport {
+    fn add_result(&mut self, result: SeedResult) {
         self.runs += 1;
         self.simulated_us += result.simulated_us;
         self.counts.add(&result.counts);
@@ -145,52 +148,52 @@ impl Report {
 }
 
 /// Simulates one seed. Returns `None` if fuzzing was cancelled.
-fn run(config: &Hunt, seed: u64, (setup, actions): Script) -> Option<Ran> {
+fn run_seed(config: &FuzzConfig, seed: u64, (setup, actions): FaultScript) -> Option<SeedResult> {
     let (mut world, checker, before) = match &config.from {
         Some(run) => (run.world().clone(), run.checker().clone(), run.recording()),
         None => {
             let world = World::new(&setup);
-            let checker = Checker::new(&world);
-            (world, checker, Recording::new(setup, Start::Empty))
+            let checker = PropertyChecker::new(&world);
+            (world, checker, Recording::new(setup, StartState::Empty))
         }
     };
     let begin_us = world.now_us();
-    let seeker = Seeker::of(&config.target, &world, checker);
-    let mut observer = Hunter { seeker, counts: Counts::default(), stop: &config.stop };
+    let seeker = TargetMonitor::with_checker(&config.target, &world, checker);
+    let mut observer = FuzzObserver { monitor: seeker, counts: EventCounts::default(), stop: &config.stop };
 
     let actions = actions.into_iter().map(|(at_us, action)| (begin_us + at_us, action)).collect();
-    let mut done = weather(&mut world, actions, begin_us + config.until_us, &mut observer);
+    let mut done = inject_faults(&mut world, actions, begin_us + config.until_us, &mut observer);
     if !observer.is_over() {
-        let ended = subside(&mut world, config.ending, &mut observer, &mut done);
-        observer.counts.subsided(ended);
+        let ended = heal_and_settle(&mut world, config.ending, &mut observer, &mut done);
+        observer.counts.count_healing(ended);
     }
     if config.stop.load(Ordering::Relaxed) {
         return None;
     }
 
-    observer.counts.ended(&world, &observer.seeker.checker);
-    let violation = observer.seeker.checker.violations().first().cloned();
+    observer.counts.ended(&world, &observer.monitor.checker);
+    let violation = observer.monitor.checker.violations().first().cloned();
     let first = violation.as_ref().map(|violation| violation.property);
-    let found = observer.seeker.found;
+    let found = observer.monitor.found;
     let end = found.unwrap_or_else(|| moment(&world));
 
     // The run stops only at the next action, so drop the actions after the target was reached.
-    done.retain(|stamped: &Stamped| stamped.when <= end);
+    done.retain(|stamped: &TimedAction| stamped.when <= end);
     let actions = before.actions.iter().cloned().chain(done).collect();
     let recording = Recording { actions, end, ..before };
-    let run = Hit { seed, violation, recording };
+    let run = FuzzFinding { seed, violation, recording };
     let simulated_us = world.now_us() - begin_us;
-    Some(Ran { simulated_us, counts: observer.counts, first, found: found.is_some(), run })
+    Some(SeedResult { simulated_us, counts: observer.counts, first, found: found.is_some(), run })
 }
 
 /// Observes a fuzzed run: watches for the target, and counts events.
-struct Hunter<'a> {
-    seeker: Seeker,
-    counts: Counts,
+struct FuzzObserver<'a> {
+    monitor: TargetMonitor,
+    counts: EventCounts,
     stop: &'a AtomicBool,
 }
 
-impl Observer for Hunter<'_> {
+impl GuardObserver for FuzzObserver<'_> {
     fn watches(&self) -> bool {
         true
     }
@@ -200,10 +203,10 @@ impl Observer for Hunter<'_> {
     }
 }
 
-impl Watch for Hunter<'_> {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
+impl WorldObserver for FuzzObserver<'_> {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
         event.iter().for_each(|event| self.counts.happened(event));
-        self.seeker.happened(world, step, None);
+        self.monitor.happened(world, step, None);
     }
 
     fn compares(&self) -> bool {
@@ -211,12 +214,12 @@ impl Watch for Hunter<'_> {
     }
 }
 
-impl Judge for Hunter<'_> {
-    fn checker(&self) -> &Checker {
-        &self.seeker.checker
+impl FaultRunObserver for FuzzObserver<'_> {
+    fn checker(&self) -> &PropertyChecker {
+        &self.monitor.checker
     }
 
     fn is_over(&self) -> bool {
-        self.seeker.found.is_some() || self.stop.load(Ordering::Relaxed)
+        self.monitor.found.is_some() || self.stop.load(Ordering::Relaxed)
     }
 }

@@ -4,16 +4,18 @@
 //! rules switched on again, fewer servers, default options, shorter times. This repeats until none succeeds.
 //! The result is a local minimum: no single action can be removed, but a smaller recording may exist.
 
-use super::fingerprint::Fingerprint;
-use super::target::{Seeker, Target};
+use super::fingerprint::ViolationFingerprint;
+use super::target::{FuzzTarget, TargetMonitor};
 use crate::check::Property;
 use crate::i18n::say;
 use crate::json;
 use crate::kv::Op;
-use crate::raft::{Guard, Observer, Rules, ServerSet};
-use crate::sim::notation::{self, Shorthand};
-use crate::sim::{Action, Audience, Event, Link, Options, Seed, Stepped, Watch, World};
-use crate::timeline::{Recording, RecordingError, Stamp, Stamped, Start, Viewer, play};
+use crate::raft::{Guard, GuardObserver, Rules, ServerSet};
+use crate::sim::notation::{self, ServerShorthand};
+use crate::sim::{Action, Event, EventSink, LinkOptions, Seed, SimOptions, StepReport, World, WorldObserver};
+use crate::timeline::{
+    PlaybackObserver, Recording, RecordingError, RunTimestamp, StartState, TimedAction, play,
+};
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use std::fmt;
@@ -25,7 +27,7 @@ const SMALL_SEEDS: u64 = 10;
 
 /// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shrunk {
+pub struct ShrinkResult {
     /// The smallest recording found. It ends at the moment when the target is reached.
     pub recording: Recording,
     /// How many recordings were tried.
@@ -37,71 +39,72 @@ pub struct Shrunk {
 
 /// Why a recording can't be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum NotShrunk {
+pub enum ShrinkError {
     /// The recording cannot be replayed.
     Recording(RecordingError),
     /// The recording does not reach the target.
-    NotThere(Target),
+    NotThere(FuzzTarget),
     /// Shrinking was cancelled during the first replay.
     CalledOff,
 }
 
-impl fmt::Display for NotShrunk {
+impl fmt::Display for ShrinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            NotShrunk::Recording(why) => why.fmt(f),
-            NotShrunk::CalledOff => say!("goal-shrink-called-off").fmt(f),
-            NotShrunk::NotThere(Target::Any) => say!("goal-nothing-violated").fmt(f),
-            NotShrunk::NotThere(Target::Property(property)) => {
+            ShrinkError::Recording(why) => why.fmt(f),
+            ShrinkError::CalledOff => say!("goal-shrink-called-off").fmt(f),
+            ShrinkError::NotThere(FuzzTarget::Any) => say!("goal-nothing-violated").fmt(f),
+            ShrinkError::NotThere(FuzzTarget::Property(property)) => {
                 say!("goal-not-violated", property = property.name()).fmt(f)
             }
-            NotShrunk::NotThere(Target::Like(like)) => {
+            ShrinkError::NotThere(FuzzTarget::Like(like)) => {
                 say!("goal-not-violated", property = like.property.name()).fmt(f)
             }
-            NotShrunk::NotThere(Target::Goal(goal)) => {
+            ShrinkError::NotThere(FuzzTarget::Goal(goal)) => {
                 say!("goal-never-holds", goal = goal.to_string()).fmt(f)
             }
         }
     }
 }
 
-impl std::error::Error for NotShrunk {}
+impl std::error::Error for ShrinkError {}
 
 /// Shrinks a recording in at most `replays_max` replays.
 ///
 /// After each replay, and periodically during one, `go_on` receives the smallest recording so far and returns
-/// whether to continue. With [`Target::Any`], the result violates the property that the original violates
+/// whether to continue. With [`FuzzTarget::Any`], the result violates the property that the original violates
 /// first.
 ///
 /// # Errors
 /// If the recording cannot be replayed or does not reach the target, or if the first replay is cancelled.
 pub fn shrink(
     recording: &Recording,
-    target: &Target,
+    target: &FuzzTarget,
     replays_max: u32,
     mut go_on: impl FnMut(&Recording, u32) -> bool,
-) -> Result<Shrunk, NotShrunk> {
+) -> Result<ShrinkResult, ShrinkError> {
     if recording.start.has_guests() {
         let why = say!("cannot-without-own-code").into();
-        return Err(NotShrunk::Recording(RecordingError::Start(why)));
+        return Err(ShrinkError::Recording(RecordingError::Start(why)));
     }
 
-    let first = cut(recording, target, &mut || go_on(recording, 0)).map_err(NotShrunk::Recording)?;
-    let Cut { found, fell, called_off } = first;
+    let first = replay_until_target(recording, target, &mut || go_on(recording, 0))
+        .map_err(ShrinkError::Recording)?;
+    let CandidateReplay { found, first_violated: fell, is_cancelled: called_off } = first;
     let best = match found {
         Some(best) => best,
-        None if called_off => return Err(NotShrunk::CalledOff),
-        None => return Err(NotShrunk::NotThere(target.clone())),
+        None if called_off => return Err(ShrinkError::CalledOff),
+        None => return Err(ShrinkError::NotThere(target.clone())),
     };
     let target = match (target, fell) {
-        (Target::Any, Some(property)) => Target::Property(property),
+        (FuzzTarget::Any, Some(property)) => FuzzTarget::Property(property),
         _ => target.clone(),
     };
 
     let mut attempt = |simpler: &Recording, best: &Recording, replays| {
         // A candidate that cannot be replayed counts as not reaching the target.
-        let cut = cut(simpler, &target, &mut || go_on(best, replays)).ok();
-        let called_off = cut.as_ref().is_some_and(|cut| cut.called_off);
+        let cut = replay_until_target(simpler, &target, &mut || go_on(best, replays)).ok();
+        let called_off = cut.as_ref().is_some_and(|cut| cut.is_cancelled);
         let found = cut.and_then(|cut| cut.found);
         let goes_on = !called_off && go_on(found.as_ref().unwrap_or(best), replays);
         (found, goes_on)
@@ -111,109 +114,114 @@ pub fn shrink(
 
 /// Tests a candidate recording, given the best one so far and the number of replays. Returns the candidate's
 /// prefix that reaches the target, if any, and whether to continue.
-type Attempt<'a> = &'a mut dyn FnMut(&Recording, &Recording, u32) -> (Option<Recording>, bool);
+type ShrinkAttemptFn<'a> = &'a mut dyn FnMut(&Recording, &Recording, u32) -> (Option<Recording>, bool);
 
 /// Shrinks a recording with the caller's own function for replaying and testing candidates.
 #[doc(hidden)]
-pub fn shrink_with(best: Recording, replays_max: u32, attempt: Attempt) -> Shrunk {
-    let mut shrinker = Shrinker { best, replays: 1, replays_max, attempt, stopped: false };
+pub fn shrink_with(best: Recording, replays_max: u32, attempt: ShrinkAttemptFn) -> ShrinkResult {
+    let mut shrinker = RecordingShrinker { best, replays: 1, replays_max, attempt, stopped: false };
     shrinker.shrink();
-    Shrunk { recording: shrinker.best, replays: shrinker.replays, complete: !shrinker.stopped }
+    ShrinkResult { recording: shrinker.best, replays: shrinker.replays, complete: !shrinker.stopped }
 }
 
 /// The result of replaying one candidate recording.
-struct Cut {
+struct CandidateReplay {
     /// The recording up to the moment when it reaches the target, if it does.
     found: Option<Recording>,
     /// The property that was violated first.
-    fell: Option<Property>,
-    called_off: bool,
+    first_violated: Option<Property>,
+    is_cancelled: bool,
 }
 
 /// The number of events between two checks for cancellation, which take a few milliseconds.
-const ASK_EVERY: u32 = 1 << 12;
+const CANCEL_CHECK_EVENTS: u32 = 1 << 12;
 
 /// Replays a recording until it reaches `target`, ends, or is cancelled.
-fn cut(
+fn replay_until_target(
     recording: &Recording,
-    target: &Target,
+    target: &FuzzTarget,
     go_on: &mut dyn FnMut() -> bool,
-) -> Result<Cut, RecordingError> {
-    let played = play(recording, |world| Looking {
-        seeker: Seeker::new(target, world),
+) -> Result<CandidateReplay, RecordingError> {
+    let played = play(recording, |world| ShrinkObserver {
+        monitor: TargetMonitor::new(target, world),
         asked: 0,
         go_on,
-        called_off: false,
+        is_cancelled: false,
     })?;
-    let Looking { seeker, called_off, .. } = played.watch;
+    let ShrinkObserver { monitor: seeker, is_cancelled: called_off, .. } = played.watch;
 
     let first = seeker.checker.violations().first();
     let found = seeker.found.map(|end| {
         let done = played.moments.iter().zip(&recording.actions);
-        let actions =
-            done.map(|(&when, Stamped { action, .. })| Stamped { when, action: action.clone() }).collect();
+        let actions = done
+            .map(|(&when, TimedAction { action, .. })| TimedAction { when, action: action.clone() })
+            .collect();
         // The result has the current semantics version, since it was replayed with that, whatever the
         // original had.
         Recording { actions, end, ..Recording::new(recording.setup.clone(), recording.start.clone()) }
     });
 
     let found = found.filter(|found| match (target, first) {
-        (Target::Like(like), Some(first)) => {
-            like.property == first.property && Fingerprint::of(found, first) == *like
+        (FuzzTarget::Like(like), Some(first)) => {
+            like.property == first.property && ViolationFingerprint::of(found, first) == *like
         }
         _ => true,
     });
-    Ok(Cut { found, fell: first.map(|violation| violation.property), called_off })
+    Ok(CandidateReplay {
+        found,
+        first_violated: first.map(|violation| violation.property),
+        is_cancelled: called_off,
+    })
 }
 
 /// Observes a replay, and stops it when the target is reached or shrinking is cancelled.
-struct Looking<'a> {
-    seeker: Seeker,
+struct ShrinkObserver<'a> {
+    monitor: TargetMonitor,
     asked: u32,
     go_on: &'a mut dyn FnMut() -> bool,
-    called_off: bool,
+    is_cancelled: bool,
 }
 
-impl Audience for Looking<'_> {
+impl EventSink for ShrinkObserver<'_> {
     fn watches(&self) -> bool {
-        self.seeker.watches()
+        self.monitor.watches()
     }
 
-    fn hear(&mut self, world: &World, step: &Stepped, event: Option<Event>, _: &mut Vec<Guard>) {
-        self.seeker.happened(world, step, event);
+    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, _: &mut Vec<Guard>) {
+        self.monitor.happened(world, step, event);
     }
 }
 
-impl Viewer for Looking<'_> {
+impl PlaybackObserver for ShrinkObserver<'_> {
     fn has_seen_enough(&mut self) -> bool {
         self.asked = self.asked.wrapping_add(1);
-        if self.asked.is_multiple_of(ASK_EVERY) && !(self.go_on)() {
-            self.called_off = true;
+        if self.asked.is_multiple_of(CANCEL_CHECK_EVENTS) && !(self.go_on)() {
+            self.is_cancelled = true;
         }
-        self.seeker.found.is_some() || self.called_off
+        self.monitor.found.is_some() || self.is_cancelled
     }
 }
 
-struct Shrinker<'a> {
+struct RecordingShrinker<'a> {
     /// The smallest recording so far that reaches the target.
     best: Recording,
     replays: u32,
     replays_max: u32,
-    attempt: Attempt<'a>,
+    attempt: ShrinkAttemptFn<'a>,
     stopped: bool,
 }
 
-impl Shrinker<'_> {
+impl RecordingShrinker<'_> {
     /// Repeats all simplification passes until none changes the recording.
     fn shrink(&mut self) {
         let ways = [
-            Shrinker::fewer_actions,
-            Shrinker::fewer_servers,
-            Shrinker::fewer_rules_off,
-            Shrinker::plainer_options,
-            Shrinker::plainer_actions,
-            Shrinker::shorter_times,
-            Shrinker::smaller_seed,
+            RecordingShrinker::fewer_actions,
+            RecordingShrinker::fewer_servers,
+            RecordingShrinker::fewer_rules_off,
+            RecordingShrinker::reset_options,
+            RecordingShrinker::simplify_actions,
+            RecordingShrinker::shorter_times,
+            RecordingShrinker::smaller_seed,
         ];
 
         loop {
@@ -305,11 +313,11 @@ impl Shrinker<'_> {
 
     /// Resets options and link settings to their defaults, all at once or else one by one, in the setup and
     /// in each action that changes them.
-    fn plainer_options(&mut self) {
+    fn reset_options(&mut self) {
         // A successful reset disappears from the next list of candidates, so only failures advance the index.
         let mut tried = 0;
         while let Some(options) =
-            plainer(&self.best.setup.options, &Options::default()).into_iter().nth(tried)
+            list_resets(&self.best.setup.options, &SimOptions::default()).into_iter().nth(tried)
         {
             let helps = self.attempt_with(|recording| {
                 recording.setup.options = options;
@@ -318,15 +326,15 @@ impl Shrinker<'_> {
             tried += usize::from(!helps);
         }
 
-        self.plainer_at(|action| match action {
+        self.replace_actions(|action| match action {
             Action::SetOptions { options } => {
-                let plainer = plainer(&**options, &Options::default());
+                let plainer = list_resets(&**options, &SimOptions::default());
                 plainer.into_iter().map(|options| Action::SetOptions { options: options.into() }).collect()
             }
             Action::SetLink { from, to, link } => {
                 let from = *from;
                 let to = *to;
-                let plainer = plainer(link, &Link::default());
+                let plainer = list_resets(link, &LinkOptions::default());
                 plainer.into_iter().map(|link| Action::SetLink { from, to, link }).collect()
             }
             _ => Vec::new(),
@@ -335,9 +343,9 @@ impl Shrinker<'_> {
 
     /// Simplifies client requests to one short command without a chosen server or read mode, and moves each
     /// action before the other events of its instant.
-    fn plainer_actions(&mut self) {
+    fn simplify_actions(&mut self) {
         let plain = || Op::Put { key: "x".into(), value: "1".into() };
-        self.plainer_at(|action| match action {
+        self.replace_actions(|action| match action {
             Action::Propose { server, op } if *op != plain() => {
                 vec![Action::Propose { server: *server, op: plain() }]
             }
@@ -362,7 +370,7 @@ impl Shrinker<'_> {
     }
 
     /// Tries to replace each action by the candidates that `simpler` returns for it.
-    fn plainer_at(&mut self, simpler: impl Fn(&Action) -> Vec<Action>) {
+    fn replace_actions(&mut self, simpler: impl Fn(&Action) -> Vec<Action>) {
         for number in 0..self.best.actions.len() {
             let mut tried = 0;
             // A successful attempt may also shorten the recording, so look the action up again.
@@ -382,7 +390,7 @@ impl Shrinker<'_> {
     fn shorter_times(&mut self) {
         for number in 0..self.best.actions.len() {
             for part in [1, 2] {
-                if self.attempt_with(|recording| comes_earlier(recording, number, part)) {
+                if self.attempt_with(|recording| shorten_gap(recording, number, part)) {
                     break;
                 }
             }
@@ -410,11 +418,11 @@ impl Shrinker<'_> {
 /// effect.
 fn without_last_server(recording: &mut Recording) -> bool {
     let servers = match &mut recording.start {
-        Start::Empty => recording.setup.servers.saturating_sub(1),
-        Start::State(text) => {
+        StartState::Empty => recording.setup.servers.saturating_sub(1),
+        StartState::State(text) => {
             let Ok(mut states) = notation::parse(text) else { return false };
             states.pop();
-            let written: Vec<String> = states.iter().map(Shorthand::to_string).collect();
+            let written: Vec<String> = states.iter().map(ServerShorthand::to_string).collect();
             *text = written.join(" / ");
             states.len() as u8
         }
@@ -432,14 +440,14 @@ fn without_last_server(recording: &mut Recording) -> bool {
 
 /// Shortens the delay before an action by `1 / part` of its length. Returns whether that saves at least
 /// `GAP_US_MIN`.
-fn comes_earlier(recording: &mut Recording, number: usize, part: u64) -> bool {
+fn shorten_gap(recording: &mut Recording, number: usize, part: u64) -> bool {
     let Some((before, rest)) = recording.actions.split_at_mut_checked(number) else { return false };
     let mut last = before.last().map(|stamped| stamped.when).unwrap_or_default();
     let by_us = rest.first().map_or(0, |first| (first.when.at_us - last.at_us) / part);
 
     for stamped in rest {
         let at_us = stamped.when.at_us.saturating_sub(by_us);
-        stamped.when = last.max(Stamp { at_us, ..stamped.when });
+        stamped.when = last.max(RunTimestamp { at_us, ..stamped.when });
         last = stamped.when;
     }
     by_us >= GAP_US_MIN
@@ -447,7 +455,7 @@ fn comes_earlier(recording: &mut Recording, number: usize, part: u64) -> bool {
 
 /// Returns `default`, and then copies of `value` that each have one field or nested field reset to its
 /// default.
-fn plainer<T: Serialize + DeserializeOwned + PartialEq + Clone>(value: &T, default: &T) -> Vec<T> {
+fn list_resets<T: Serialize + DeserializeOwned + PartialEq + Clone>(value: &T, default: &T) -> Vec<T> {
     if value == default {
         return Vec::new();
     }
@@ -455,12 +463,12 @@ fn plainer<T: Serialize + DeserializeOwned + PartialEq + Clone>(value: &T, defau
     let (Ok(own), Ok(usual)) = (json::value_of(value), json::value_of(default)) else {
         return Vec::new();
     };
-    let each = simpler(&own, &usual).into_iter().filter_map(|value| json::read(&value).ok());
+    let each = list_json_resets(&own, &usual).into_iter().filter_map(|value| json::read(&value).ok());
     [default.clone()].into_iter().chain(each).collect()
 }
 
 /// Returns a copy of the JSON object `own` for each field that differs from `usual`, with that field reset.
-fn simpler(own: &Value, usual: &Value) -> Vec<Value> {
+fn list_json_resets(own: &Value, usual: &Value) -> Vec<Value> {
     let (Value::Object(own), Value::Object(usual)) = (own, usual) else { return Vec::new() };
     let mut all = Vec::new();
     for (name, value) in own.iter().filter(|(name, value)| usual.get(*name) != Some(value)) {
@@ -476,7 +484,7 @@ fn simpler(own: &Value, usual: &Value) -> Vec<Value> {
 
         let usual = usual.get(name);
         with(usual.cloned());
-        let within = usual.map_or(Vec::new(), |usual| simpler(value, usual));
+        let within = usual.map_or(Vec::new(), |usual| list_json_resets(value, usual));
         within.into_iter().for_each(|value| with(Some(value)));
     }
     all

@@ -1,16 +1,16 @@
 //! The target of fuzzing and shrinking, and the observer that detects it.
 
-use super::fingerprint::Fingerprint;
-use crate::check::goal::{Goal, Lookout};
-use crate::check::{Checker, Property};
-use crate::raft::{Guard, Observer};
-use crate::sim::{Event, Stepped, Watch, World};
-use crate::timeline::{Stamp, moment};
+use super::fingerprint::ViolationFingerprint;
+use crate::check::goal::{Goal, GoalMonitor};
+use crate::check::{Property, PropertyChecker};
+use crate::raft::{Guard, GuardObserver};
+use crate::sim::{Event, StepReport, World, WorldObserver};
+use crate::timeline::{RunTimestamp, moment};
 use std::fmt;
 
 /// The violation or goal that fuzzing looks for, and that shrinking preserves.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum FuzzTarget {
     /// A violation of any property.
     Any,
     /// A violation of this property.
@@ -18,58 +18,64 @@ pub enum Target {
     /// A state in which this goal holds.
     Goal(Goal),
     /// A run whose first violation has this fingerprint.
-    Like(Fingerprint),
+    Like(ViolationFingerprint),
 }
 
-impl fmt::Display for Target {
+impl fmt::Display for FuzzTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Target::Any => f.write_str("violated"),
-            Target::Property(property) => property.fmt(f),
-            Target::Goal(goal) => goal.fmt(f),
-            Target::Like(like) => like.property.fmt(f),
+            FuzzTarget::Any => f.write_str("violated"),
+            FuzzTarget::Property(property) => property.fmt(f),
+            FuzzTarget::Goal(goal) => goal.fmt(f),
+            FuzzTarget::Like(like) => like.property.fmt(f),
         }
     }
 }
 
 /// Observes a run, and records when it first reaches the target.
-pub(super) struct Seeker {
-    pub(super) checker: Checker,
-    target: Seek,
-    pub(super) found: Option<Stamp>,
+pub(super) struct TargetMonitor {
+    pub(super) checker: PropertyChecker,
+    target: TargetCondition,
+    pub(super) found: Option<RunTimestamp>,
 }
 
-enum Seek {
+enum TargetCondition {
     Any,
     Property(Property),
-    Goal(Lookout),
+    Goal(GoalMonitor),
 }
 
-impl Seeker {
+impl TargetMonitor {
     /// Returns a monitor for a run that starts with `world`.
-    pub(super) fn new(target: &Target, world: &World) -> Seeker {
-        Seeker::of(target, world, Checker::new(world))
+    pub(super) fn new(target: &FuzzTarget, world: &World) -> TargetMonitor {
+        TargetMonitor::with_checker(target, world, PropertyChecker::new(world))
     }
 
     /// Continues with a checker that has seen the run so far.
-    pub(super) fn of(target: &Target, world: &World, checker: Checker) -> Seeker {
+    pub(super) fn with_checker(
+        target: &FuzzTarget,
+        world: &World,
+        checker: PropertyChecker,
+    ) -> TargetMonitor {
         let target = match target {
-            Target::Any | Target::Like(_) => Seek::Any,
-            Target::Property(property) => Seek::Property(*property),
-            Target::Goal(goal) => Seek::Goal(Lookout::new(goal.clone())),
+            FuzzTarget::Any | FuzzTarget::Like(_) => TargetCondition::Any,
+            FuzzTarget::Property(property) => TargetCondition::Property(*property),
+            FuzzTarget::Goal(goal) => TargetCondition::Goal(GoalMonitor::new(goal.clone())),
         };
-        let mut seeker = Seeker { checker, target, found: None };
-        seeker.look(world);
+        let mut seeker = TargetMonitor { checker, target, found: None };
+        seeker.check_target(world);
         seeker
     }
 
-    pub(super) fn look(&mut self, world: &World) {
+    pub(super) fn check_target(&mut self, world: &World) {
         let broken = self.checker.violations();
         let found = match &mut self.target {
             _ if self.found.is_some() => false,
-            Seek::Any => !broken.is_empty(),
-            Seek::Property(property) => broken.iter().any(|violation| violation.property == *property),
-            Seek::Goal(lookout) => lookout.look(&(world, &self.checker)),
+            TargetCondition::Any => !broken.is_empty(),
+            TargetCondition::Property(property) => {
+                broken.iter().any(|violation| violation.property == *property)
+            }
+            TargetCondition::Goal(lookout) => lookout.observe(&(world, &self.checker)),
         };
         if found {
             self.found = Some(moment(world));
@@ -77,7 +83,7 @@ impl Seeker {
     }
 }
 
-impl Observer for Seeker {
+impl GuardObserver for TargetMonitor {
     fn watches(&self) -> bool {
         false
     }
@@ -85,9 +91,9 @@ impl Observer for Seeker {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Seeker {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
+impl WorldObserver for TargetMonitor {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
         self.checker.happened(world, step, event);
-        self.look(world);
+        self.check_target(world);
     }
 }

@@ -1,6 +1,6 @@
 //! The horizontal axis of a plot, on which worse is always further right.
 
-use super::metric::{MILLION, Metric};
+use super::metric::{MILLION, TrialMetric};
 use std::ops::RangeInclusive;
 
 /// Times get a logarithmic axis if the longest is this many times the shortest.
@@ -22,8 +22,8 @@ fn list_round_numbers() -> impl DoubleEndedIterator<Item = u64> {
 
 impl CostAxis {
     /// Returns an axis that covers `costs`, with at most about `ticks_max` ticks.
-    pub(super) fn new(metric: Metric, costs: RangeInclusive<u32>, ticks_max: u64) -> CostAxis {
-        let is_share = metric == Metric::Availability;
+    pub(super) fn new(metric: TrialMetric, costs: RangeInclusive<u32>, ticks_max: u64) -> CostAxis {
+        let is_share = metric == TrialMetric::Availability;
         let low = if is_share { 0 } else { u64::from(*costs.start()) };
         let high = u64::from(*costs.end());
         if low >= 10 && high >= LOGARITHMIC_FROM * low {

@@ -1,9 +1,9 @@
 //! Conditions on the results of an experiment, with which a lesson proves its answers and states its goals.
 
-use super::distribution::Statistic;
+use super::distribution::RankStatistic;
 use super::experiment::Experiment;
-use super::results::Results;
-use crate::i18n::{Said, say};
+use super::results::ExperimentResults;
+use crate::i18n::{LocalizedText, say};
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 /// The comparison operators. Longer ones come first, so that `<=` is not read as `<`.
@@ -12,53 +12,53 @@ const OPERATORS: [(&str, &[Ordering]); 5] =
 
 /// Comparisons that all have to hold, such as `median(2) < 400 and p99(2) < p99(1)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MeasuredClaim(Vec<(Operand, &'static [Ordering], Operand)>);
+pub struct MeasuredClaim(Vec<(ClaimOperand, &'static [Ordering], ClaimOperand)>);
 
 /// One side of a comparison. A `usize` is the index of a curve, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Operand {
+enum ClaimOperand {
     Number(u64),
-    Ranked(Statistic, usize),
+    Ranked(RankStatistic, usize),
     Mean(usize),
     Unfinished(usize),
     Slider,
 }
 
-impl Operand {
-    fn parse(text: &str, experiment: &Experiment) -> Option<Operand> {
+impl ClaimOperand {
+    fn parse(text: &str, experiment: &Experiment) -> Option<ClaimOperand> {
         if text == "slider" {
-            return experiment.slider().map(|_| Operand::Slider);
+            return experiment.slider().map(|_| ClaimOperand::Slider);
         }
 
         let Some((name, curve)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) else {
             let number = text.trim_end_matches('%').trim_end_matches("ms");
-            return experiment.metric().read(number).map(Operand::Number);
+            return experiment.metric().read(number).map(ClaimOperand::Number);
         };
 
         let curve = curve.trim().parse::<usize>().ok()?.checked_sub(1)?;
         experiment.settings().get(curve)?;
         Some(match name {
-            "best" => Operand::Ranked(Statistic::Best, curve),
-            "median" => Operand::Ranked(Statistic::Median, curve),
-            "p99" => Operand::Ranked(Statistic::P99, curve),
-            "worst" => Operand::Ranked(Statistic::Worst, curve),
-            "mean" => Operand::Mean(curve),
-            "unfinished" => Operand::Unfinished(curve),
+            "best" => ClaimOperand::Ranked(RankStatistic::Best, curve),
+            "median" => ClaimOperand::Ranked(RankStatistic::Median, curve),
+            "p99" => ClaimOperand::Ranked(RankStatistic::P99, curve),
+            "worst" => ClaimOperand::Ranked(RankStatistic::Worst, curve),
+            "mean" => ClaimOperand::Mean(curve),
+            "unfinished" => ClaimOperand::Unfinished(curve),
             _ => return None,
         })
     }
 
     /// Returns the operand's value in the metric's internal unit. Counts are scaled too, because numeric
     /// literals are.
-    fn evaluate(self, results: &Results) -> Option<u64> {
+    fn evaluate(self, results: &ExperimentResults) -> Option<u64> {
         let distribution = |curve: usize| Some(results.curves().get(curve)?.distribution());
         let one = results.experiment().metric().read("1")?;
         match self {
-            Operand::Number(number) => Some(number),
-            Operand::Ranked(statistic, curve) => distribution(curve)?.value(statistic).map(u64::from),
-            Operand::Mean(curve) => distribution(curve)?.mean().map(u64::from),
-            Operand::Unfinished(curve) => Some(distribution(curve)?.unfinished() as u64 * one),
-            Operand::Slider => Some(u64::from(results.experiment().slider()?.at) * one),
+            ClaimOperand::Number(number) => Some(number),
+            ClaimOperand::Ranked(statistic, curve) => distribution(curve)?.value(statistic).map(u64::from),
+            ClaimOperand::Mean(curve) => distribution(curve)?.mean().map(u64::from),
+            ClaimOperand::Unfinished(curve) => Some(distribution(curve)?.unfinished() as u64 * one),
+            ClaimOperand::Slider => Some(u64::from(results.experiment().slider()?.at) * one),
         }
     }
 }
@@ -68,15 +68,15 @@ impl MeasuredClaim {
     ///
     /// # Errors
     /// A sentence that says what to write.
-    pub fn parse(text: &str, experiment: &Experiment) -> Result<MeasuredClaim, Said> {
+    pub fn parse(text: &str, experiment: &Experiment) -> Result<MeasuredClaim, LocalizedText> {
         let read = |text: &str| {
             let (operator, orderings) =
                 OPERATORS.into_iter().find(|(operator, _)| text.contains(operator))?;
             let (left, right) = text.split_once(operator)?;
             Some((
-                Operand::parse(left.trim(), experiment)?,
+                ClaimOperand::parse(left.trim(), experiment)?,
                 orderings,
-                Operand::parse(right.trim(), experiment)?,
+                ClaimOperand::parse(right.trim(), experiment)?,
             ))
         };
 
@@ -89,8 +89,8 @@ impl MeasuredClaim {
     /// Returns whether all trials have run and every comparison holds. A comparison with the value of an
     /// unfinished trial never holds.
     #[must_use]
-    pub fn holds(&self, results: &Results) -> bool {
-        let holds = |(left, orderings, right): &(Operand, &[Ordering], Operand)| {
+    pub fn holds(&self, results: &ExperimentResults) -> bool {
+        let holds = |(left, orderings, right): &(ClaimOperand, &[Ordering], ClaimOperand)| {
             let values = left.evaluate(results).zip(right.evaluate(results));
             values.is_some_and(|(left, right)| orderings.contains(&left.cmp(&right)))
         };
@@ -99,14 +99,14 @@ impl MeasuredClaim {
 
     /// Formats the comparisons with the measured values filled in, such as `433.1 < 400`.
     #[must_use]
-    pub fn fill_in(&self, results: &Results) -> String {
+    pub fn fill_in(&self, results: &ExperimentResults) -> String {
         let metric = results.experiment().metric();
-        let write = |operand: &Operand| match operand.evaluate(results).map(u32::try_from) {
+        let write = |operand: &ClaimOperand| match operand.evaluate(results).map(u32::try_from) {
             Some(Ok(value)) => metric.exact(value),
             Some(Err(_)) => "…".into(),
             None => metric.describe(None).into(),
         };
-        let fill = |(left, orderings, right): &(Operand, &[Ordering], Operand)| {
+        let fill = |(left, orderings, right): &(ClaimOperand, &[Ordering], ClaimOperand)| {
             let operator = OPERATORS.iter().find(|(_, own)| own == orderings).map_or("", |(it, _)| it);
             format!("{} {operator} {}", write(left), write(right))
         };

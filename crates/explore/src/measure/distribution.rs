@@ -1,6 +1,6 @@
 //! The values of a setting's trials, from the best to the worst.
 
-use super::metric::Metric;
+use super::metric::TrialMetric;
 
 /// The cost of a trial that did not finish. It ranks last.
 const UNFINISHED: u32 = u32::MAX;
@@ -8,7 +8,7 @@ const UNFINISHED: u32 = u32::MAX;
 /// A statistic that selects one trial by its rank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Statistic {
+pub enum RankStatistic {
     /// The shortest time, or the highest availability.
     Best,
     /// Half of the trials are at least as good.
@@ -31,20 +31,20 @@ pub struct TrialResult {
 
 /// The trials of one setting, by rank. Unfinished ones count in every percentile.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Distribution {
-    metric: Metric,
+pub struct TrialDistribution {
+    metric: TrialMetric,
     /// Sorted keys, each with a trial's cost in the upper 32 bits and its number in the lower 32.
     ranked: Vec<u64>,
 }
 
-impl Distribution {
-    pub(super) fn new(metric: Metric, values: &[Option<u32>]) -> Distribution {
+impl TrialDistribution {
+    pub(super) fn new(metric: TrialMetric, values: &[Option<u32>]) -> TrialDistribution {
         let key = |(trial, value): (u64, &Option<u32>)| {
             u64::from(value.map_or(UNFINISHED, |value| metric.cost(value))) << 32 | trial
         };
         let mut ranked: Vec<u64> = (0..).zip(values).map(key).collect();
         ranked.sort_unstable();
-        Distribution { metric, ranked }
+        TrialDistribution { metric, ranked }
     }
 
     /// The number of trials.
@@ -73,25 +73,25 @@ impl Distribution {
     /// Returns the rank that `statistic` selects. Percentiles use the nearest rank, so each is the value of a
     /// real trial.
     #[must_use]
-    pub fn rank(&self, statistic: Statistic) -> usize {
+    pub fn rank(&self, statistic: RankStatistic) -> usize {
         let percent = match statistic {
-            Statistic::Best => 0,
-            Statistic::Median => 50,
-            Statistic::P99 => 99,
-            Statistic::Worst => 100,
+            RankStatistic::Best => 0,
+            RankStatistic::Median => 50,
+            RankStatistic::P99 => 99,
+            RankStatistic::Worst => 100,
         };
         (self.count() * percent).div_ceil(100).saturating_sub(1)
     }
 
     /// Returns the value of `statistic`, or `None` if its trial did not finish.
     #[must_use]
-    pub fn value(&self, statistic: Statistic) -> Option<u32> {
+    pub fn value(&self, statistic: RankStatistic) -> Option<u32> {
         self.get(self.rank(statistic))?.value
     }
 
     /// Returns a sort key by which worse distributions come later.
     #[must_use]
-    pub fn badness(&self, statistic: Statistic) -> impl Ord + use<> {
+    pub fn badness(&self, statistic: RankStatistic) -> impl Ord + use<> {
         (self.cost(self.rank(statistic)).unwrap_or(UNFINISHED), self.unfinished())
     }
 

@@ -1,11 +1,11 @@
 //! Parses the text of an experiment. Lessons, URLs and the command line use the same lines.
 
-use super::metric::Metric;
+use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
 use super::presets::{find_preset, preset_names};
 use super::setting::TrialSetting;
-use super::slider::Slider;
-use crate::i18n::{Said, all, say};
+use super::slider::ParameterSlider;
+use crate::i18n::{LocalizedText, all, say};
 use crate::sim::Seed;
 use crate::spelling::shortened;
 use std::fmt;
@@ -23,11 +23,11 @@ const TEXT_MAX: usize = 4000;
 pub struct Experiment {
     /// The metric or preset, and the other lines as they were typed.
     name: String,
-    typed: Vec<Line>,
+    typed: Vec<ExperimentLine>,
     /// The parameters that all settings share.
     base: TrialSetting,
     varied: Option<(TrialParameter, Vec<String>)>,
-    slider: Option<Slider>,
+    slider: Option<ParameterSlider>,
     trials: u32,
     first_seed: u64,
     settings: Vec<TrialSetting>,
@@ -41,7 +41,7 @@ pub struct ExperimentError {
     /// name.
     pub line: usize,
     /// What is wrong, in whole sentences.
-    pub what: Said,
+    pub what: LocalizedText,
 }
 
 impl fmt::Display for ExperimentError {
@@ -53,7 +53,7 @@ impl fmt::Display for ExperimentError {
 impl std::error::Error for ExperimentError {}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Line {
+struct ExperimentLine {
     number: usize,
     key: String,
     value: String,
@@ -65,25 +65,25 @@ fn split(text: &str) -> (&str, &str) {
     (name, value.trim_start_matches(['=', ' ']).trim())
 }
 
-impl Line {
-    fn new(number: usize, text: &str) -> Line {
+impl ExperimentLine {
+    fn new(number: usize, text: &str) -> ExperimentLine {
         let (key, value) = split(text);
-        Line { number, key: key.into(), value: value.into() }
+        ExperimentLine { number, key: key.into(), value: value.into() }
     }
 
     /// Returns the parameter that this line sets, varies or puts on a slider.
-    fn parameter(&self, metric: Metric) -> Option<TrialParameter> {
+    fn parameter(&self, metric: TrialMetric) -> Option<TrialParameter> {
         let is_nested = self.key == "vary" || self.key == "slider";
         TrialParameter::parse(metric, if is_nested { split(&self.value).0 } else { &self.key }).ok()
     }
 
-    fn has_parameter_of(&self, other: &Line, metric: Metric) -> bool {
+    fn has_parameter_of(&self, other: &ExperimentLine, metric: TrialMetric) -> bool {
         self.parameter(metric).zip(other.parameter(metric)).is_some_and(|(a, b)| a.is_same_as(b))
     }
 
     /// Returns whether the two lines contradict each other. `vary` and `slider` may name the same parameter:
     /// the slider then adds a setting.
-    fn conflicts_with(&self, other: &Line, metric: Metric) -> bool {
+    fn conflicts_with(&self, other: &ExperimentLine, metric: TrialMetric) -> bool {
         let is_pair = [self, other].iter().all(|line| line.key == "vary" || line.key == "slider");
         self.key == other.key || !is_pair && self.has_parameter_of(other, metric)
     }
@@ -91,22 +91,22 @@ impl Line {
 
 /// Merges a preset with the user's lines, which take precedence. The user's `vary` also removes the preset's
 /// slider if that would add a setting to a comparison.
-fn merge(preset: &[Line], typed: &[Line], metric: Metric) -> Vec<Line> {
-    let is_varied = |slider: &Line| {
+fn merge(preset: &[ExperimentLine], typed: &[ExperimentLine], metric: TrialMetric) -> Vec<ExperimentLine> {
+    let is_varied = |slider: &ExperimentLine| {
         preset.iter().chain(typed).any(|line| line.key == "vary" && line.has_parameter_of(slider, metric))
     };
-    let replaces = |own: &Line, line: &Line| {
+    let replaces = |own: &ExperimentLine, line: &ExperimentLine| {
         own.conflicts_with(line, metric) || own.key == "vary" && line.key == "slider" && is_varied(line)
     };
     let kept = preset.iter().filter(|line| !typed.iter().any(|own| replaces(own, line)));
-    let mut lines: Vec<Line> = kept.cloned().collect();
+    let mut lines: Vec<ExperimentLine> = kept.cloned().collect();
     if !lines.iter().any(|line| line.key == "slider") {
         lines.retain(|line| line.key != "at");
     }
     [lines, typed.to_vec()].concat()
 }
 
-fn write_lines(name: &str, lines: &[Line]) -> String {
+fn write_lines(name: &str, lines: &[ExperimentLine]) -> String {
     lines.iter().fold(name.into(), |text, line| format!("{text}\n{}={}", line.key, line.value))
 }
 
@@ -128,7 +128,7 @@ impl Experiment {
     }
 
     fn parse_with(text: &str, trials_max: u32) -> Result<Experiment, ExperimentError> {
-        let at_line = |line: usize| move |what: Said| ExperimentError { line, what };
+        let at_line = |line: usize| move |what: LocalizedText| ExperimentError { line, what };
         if text.len() > TEXT_MAX {
             return Err(at_line(1)(say!("measure-too-long", most = TEXT_MAX)));
         }
@@ -136,7 +136,8 @@ impl Experiment {
         let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
         let (first, name) = lines.next().unwrap_or((1, ""));
-        let typed: Vec<Line> = lines.map(|(number, line)| Line::new(number, line)).collect();
+        let typed: Vec<ExperimentLine> =
+            lines.map(|(number, line)| ExperimentLine::new(number, line)).collect();
         let (mut experiment, preset) = Experiment::named(name, first).map_err(at_line(first))?;
 
         let metric = experiment.metric();
@@ -155,7 +156,7 @@ impl Experiment {
         // Apply `at` last, since it needs the slider.
         let (moves, others): (Vec<_>, Vec<_>) = lines.iter().partition(|line| line.key == "at");
         for line in others.into_iter().chain(moves) {
-            experiment.take(line, trials_max).map_err(at_line(line.number))?;
+            experiment.apply_line(line, trials_max).map_err(at_line(line.number))?;
         }
 
         experiment.typed = typed;
@@ -164,16 +165,16 @@ impl Experiment {
 
     /// Looks up a metric or preset by name. Returns an experiment with default values, and the preset's
     /// lines.
-    fn named(typed: &str, line: usize) -> Result<(Experiment, Vec<Line>), Said> {
+    fn named(typed: &str, line: usize) -> Result<(Experiment, Vec<ExperimentLine>), LocalizedText> {
         let name = typed.to_ascii_lowercase();
         let mut words = find_preset(&name).into_iter().flatten();
         let wanted = words.next().unwrap_or(&name);
-        let Some(metric) = Metric::ALL.into_iter().find(|metric| metric.name() == wanted) else {
-            let metrics = all(Metric::ALL.map(Metric::name));
+        let Some(metric) = TrialMetric::ALL.into_iter().find(|metric| metric.name() == wanted) else {
+            let metrics = all(TrialMetric::ALL.map(TrialMetric::name));
             return Err(say!("measure-no-experiment", name = typed, metrics, presets = all(preset_names())));
         };
 
-        let preset = words.map(|word| Line::new(line, word)).collect();
+        let preset = words.map(|word| ExperimentLine::new(line, word)).collect();
         let experiment = Experiment {
             name,
             typed: Vec::new(),
@@ -187,7 +188,11 @@ impl Experiment {
         Ok((experiment, preset))
     }
 
-    fn take(&mut self, Line { key, value, .. }: &Line, trials_max: u32) -> Result<(), Said> {
+    fn apply_line(
+        &mut self,
+        ExperimentLine { key, value, .. }: &ExperimentLine,
+        trials_max: u32,
+    ) -> Result<(), LocalizedText> {
         match key.as_str() {
             "trials" => {
                 let trials = value.parse().ok().filter(|trials| (1..=trials_max).contains(trials));
@@ -208,7 +213,7 @@ impl Experiment {
                 self.varied = Some((parameter, values));
             }
             "slider" => {
-                let slider = Slider::parse(self.metric(), value)?;
+                let slider = ParameterSlider::parse(self.metric(), value)?;
                 self.base.clone().set(slider.parameter, &slider.value(slider.at))?;
                 self.slider = Some(slider);
             }
@@ -218,7 +223,7 @@ impl Experiment {
         Ok(())
     }
 
-    fn move_slider(&mut self, value: &str) -> Result<(), Said> {
+    fn move_slider(&mut self, value: &str) -> Result<(), LocalizedText> {
         let slider = self.slider.as_mut().ok_or_else(|| say!("measure-no-slider"))?;
         let least = *slider.range.start();
         let most = *slider.range.end();
@@ -229,7 +234,7 @@ impl Experiment {
 
     /// Computes and validates the settings. Both ends of the slider are checked too, so that moving it can't
     /// fail.
-    fn finish(mut self) -> Result<Experiment, Said> {
+    fn finish(mut self) -> Result<Experiment, LocalizedText> {
         for end in self.slider.iter().flat_map(|slider| [*slider.range.start(), *slider.range.end()]) {
             self.list_settings(end)?;
         }
@@ -237,7 +242,7 @@ impl Experiment {
         Ok(self)
     }
 
-    fn list_settings(&self, slider_at: u32) -> Result<Vec<TrialSetting>, Said> {
+    fn list_settings(&self, slider_at: u32) -> Result<Vec<TrialSetting>, LocalizedText> {
         let changed = |base: &TrialSetting, parameter: TrialParameter, value: &str| {
             let mut setting = base.clone();
             setting.set(parameter, value).map(|()| setting)
@@ -267,11 +272,11 @@ impl Experiment {
     ///
     /// # Errors
     /// If it has no slider, or the slider does not have this number.
-    pub fn with_slider_at(&self, at: &str) -> Result<Experiment, Said> {
+    pub fn with_slider_at(&self, at: &str) -> Result<Experiment, LocalizedText> {
         let mut moved = self.clone();
         moved.move_slider(at)?;
         moved.typed.retain(|line| line.key != "at");
-        moved.typed.push(Line { number: 0, key: "at".into(), value: at.into() });
+        moved.typed.push(ExperimentLine { number: 0, key: "at".into(), value: at.into() });
         moved.finish()
     }
 
@@ -295,13 +300,14 @@ impl Experiment {
     /// Like [`Experiment::text`], but with a preset replaced by its lines.
     #[must_use]
     pub fn expanded(&self) -> String {
-        let preset = find_preset(&self.name).into_iter().flatten().skip(1).map(|word| Line::new(0, word));
+        let preset =
+            find_preset(&self.name).into_iter().flatten().skip(1).map(|word| ExperimentLine::new(0, word));
         write_lines(self.metric().name(), &merge(&Vec::from_iter(preset), &self.typed, self.metric()))
     }
 
     /// Returns the quantity that is measured.
     #[must_use]
-    pub fn metric(&self) -> Metric {
+    pub fn metric(&self) -> TrialMetric {
         self.base.metric
     }
 
@@ -313,7 +319,7 @@ impl Experiment {
 
     /// Returns the slider, if the experiment has one.
     #[must_use]
-    pub fn slider(&self) -> Option<&Slider> {
+    pub fn slider(&self) -> Option<&ParameterSlider> {
         self.slider.as_ref()
     }
 

@@ -1,6 +1,6 @@
 //! The three values that a trial can measure.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::sim::options::numbers::{decimal, ms_text};
 
 /// An availability of 100%, in parts per million.
@@ -9,7 +9,7 @@ pub(super) const MILLION: u32 = 1_000_000;
 /// What a trial measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Metric {
+pub enum TrialMetric {
     /// Microseconds from a leader's crash until all running servers have heard the next leader.
     Failover,
     /// Microseconds from a client's write to its answer.
@@ -18,48 +18,49 @@ pub enum Metric {
     Availability,
 }
 
-impl Metric {
-    pub(super) const ALL: [Metric; 3] = [Metric::Failover, Metric::Commit, Metric::Availability];
+impl TrialMetric {
+    pub(super) const ALL: [TrialMetric; 3] =
+        [TrialMetric::Failover, TrialMetric::Commit, TrialMetric::Availability];
 
     /// Returns the metric's name on the command line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Metric::Failover => "failover",
-            Metric::Commit => "commit",
-            Metric::Availability => "availability",
+            TrialMetric::Failover => "failover",
+            TrialMetric::Commit => "commit",
+            TrialMetric::Availability => "availability",
         }
     }
 
-    /// The unit of [`Metric::exact`].
+    /// The unit of [`TrialMetric::exact`].
     #[must_use]
     pub fn unit(self) -> &'static str {
-        if self == Metric::Availability { "percent" } else { "ms" }
+        if self == TrialMetric::Availability { "percent" } else { "ms" }
     }
 
     /// Converts a value to a cost, for which less is better. The conversion is its own inverse.
     pub(super) fn cost(self, value: u32) -> u32 {
-        if self == Metric::Availability { MILLION.saturating_sub(value) } else { value }
+        if self == TrialMetric::Availability { MILLION.saturating_sub(value) } else { value }
     }
 
     /// Formats a value in milliseconds or percent, with all its decimals.
     #[must_use]
     pub fn exact(self, value: u32) -> String {
-        if self == Metric::Availability { write_decimal(value, 10_000) } else { ms_text(value.into()) }
+        if self == TrialMetric::Availability { write_decimal(value, 10_000) } else { ms_text(value.into()) }
     }
 
-    /// Parses the output of [`Metric::exact`].
+    /// Parses the output of [`TrialMetric::exact`].
     pub(super) fn read(self, text: &str) -> Option<u64> {
-        decimal(text, if self == Metric::Availability { 10_000 } else { 1000 })
+        decimal(text, if self == TrialMetric::Availability { 10_000 } else { 1000 })
     }
 
     /// Formats a value with its unit and about three digits. It rounds down, so that 94.99% does not look
     /// like 95%.
     #[must_use]
-    pub fn rounded(self, value: u32) -> Said {
+    pub fn rounded(self, value: u32) -> LocalizedText {
         let cut = |step: u32, unit: u32| write_decimal(value - value % step, unit);
         match value {
-            _ if self == Metric::Availability => say!("error-percent", number = cut(1000, 10_000)),
+            _ if self == TrialMetric::Availability => say!("error-percent", number = cut(1000, 10_000)),
             0..10_000 => say!("time-ms", number = cut(10, 1000)),
             10_000..100_000 => say!("time-ms", number = cut(100, 1000)),
             100_000..1_000_000 => say!("time-ms", number = cut(1000, 1000)),

@@ -1,13 +1,13 @@
 //! Experiments: many runs of each of a few settings, and the distribution of one value over them (`docs/experiments.md`).
 //!
-//! **A trial depends only on its setting and its seed.** So only its value is kept, and [`Results::replay`] makes its recording again.
+//! **A trial depends only on its setting and its seed.** So only its value is kept, and [`ExperimentResults::replay`] makes its recording again.
 //!
 //! ```
-//! use wavetank_explore::measure::{Experiment, Results, Statistic};
+//! use wavetank_explore::measure::{Experiment, ExperimentResults, RankStatistic};
 //!
 //! let experiment = Experiment::parse("failover\nvary=timeout=150,300\ntrials=100").expect("it is valid");
-//! let results = Results::new(experiment).complete(1, |_| true);
-//! let medians = results.curves().iter().map(|curve| curve.distribution().value(Statistic::Median));
+//! let results = ExperimentResults::new(experiment).complete(1, |_| true);
+//! let medians = results.curves().iter().map(|curve| curve.distribution().value(RankStatistic::Median));
 //! assert!(medians.is_sorted());
 //! ```
 
@@ -27,12 +27,15 @@ mod svg;
 mod trial;
 
 pub use claim::MeasuredClaim;
-pub use distribution::{Distribution, Statistic, TrialResult};
+pub use distribution::{RankStatistic, TrialDistribution, TrialResult};
 pub use experiment::{Experiment, ExperimentError, INTERACTIVE_TRIALS_MAX, SETTINGS_MAX, TRIALS_MAX};
-pub use metric::Metric;
-pub use plot::{Plot, PlotPoint};
+pub use metric::TrialMetric;
+pub use plot::{CumulativePlot, PlotPoint};
 pub use presets::preset_names;
-pub use results::{Curve, Results};
+pub use results::{ExperimentResults, SettingCurve};
 pub use setting::TrialSetting;
-pub use slider::Slider;
+pub use slider::ParameterSlider;
 pub use trial::{TRIAL_EVENTS_MAX, TrialRun};
+
+#[doc(hidden)]
+pub use crate::compat::measure::*;

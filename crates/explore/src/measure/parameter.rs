@@ -1,8 +1,8 @@
 //! The parameters that an experiment can set or vary, and their names.
 
-use super::metric::Metric;
-use crate::i18n::{Said, all, say};
-use crate::sim::options::{self, Row};
+use super::metric::TrialMetric;
+use crate::i18n::{LocalizedText, all, say};
+use crate::sim::options::{self, OptionSpec};
 use crate::spelling::nearest;
 
 /// A parameter of an experiment's trials.
@@ -64,7 +64,7 @@ impl TrialParameter {
     }
 
     /// Looks up a name that the user typed. Fails if it is unknown, or has no effect on `metric`.
-    pub(super) fn parse(metric: Metric, typed: &str) -> Result<Self, Said> {
+    pub(super) fn parse(metric: TrialMetric, typed: &str) -> Result<Self, LocalizedText> {
         let wanted = if typed == "disk" { Self::FSYNC.name() } else { typed };
         let Some(parameter) = Self::all().find(|parameter| parameter.is_called(wanted)) else {
             let names: Vec<&str> = Self::all().map(Self::name).collect();
@@ -100,7 +100,7 @@ impl TrialParameter {
     }
 
     /// Returns the parameter's translated name, for titles and labels.
-    pub(super) fn describe(self) -> Said {
+    pub(super) fn describe(self) -> LocalizedText {
         say!("measure-parameter", name = self.name())
     }
 
@@ -115,7 +115,7 @@ impl TrialParameter {
     }
 
     /// Returns the parameter's entry in the simulator's table of options, if it is one of those.
-    pub(super) fn option(self) -> Option<&'static Row> {
+    pub(super) fn option(self) -> Option<&'static OptionSpec> {
         options::rows().find(|row| self == Self::RunOption(row.name))
     }
 
@@ -123,12 +123,12 @@ impl TrialParameter {
         self.name().eq_ignore_ascii_case(typed) || options::short(self.name()).eq_ignore_ascii_case(typed)
     }
 
-    fn affects(self, metric: Metric) -> bool {
+    fn affects(self, metric: TrialMetric) -> bool {
         match self {
-            Self::Timers | Self::Logs => metric == Metric::Failover,
-            Self::Limit | Self::WORKLOAD_EVERY => metric != Metric::Availability,
+            Self::Timers | Self::Logs => metric == TrialMetric::Failover,
+            Self::Limit | Self::WORKLOAD_EVERY => metric != TrialMetric::Availability,
             Self::Fault | Self::Every | Self::For | Self::Within | Self::Duration => {
-                metric == Metric::Availability
+                metric == TrialMetric::Availability
             }
             Self::Servers | Self::Down | Self::Timeout | Self::RunOption(_) => true,
         }

@@ -1,9 +1,9 @@
 //! The geometry of the plot: a cumulative curve for each setting, and a label beside each.
 
 use super::axis::CostAxis;
-use super::distribution::{Distribution, Statistic};
-use super::metric::Metric;
-use super::results::Results;
+use super::distribution::{RankStatistic, TrialDistribution};
+use super::metric::TrialMetric;
+use super::results::ExperimentResults;
 
 pub(super) const FONT_PX: f64 = 13.0;
 /// The margins around the plot, which hold the labels of the axes.
@@ -48,8 +48,8 @@ pub(super) struct CurveLabel {
 
 /// Results laid out in pixels.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plot {
-    pub(super) metric: Metric,
+pub struct CumulativePlot {
+    pub(super) metric: TrialMetric,
     pub(super) size: (f64, f64),
     /// The edges of the area of finished trials.
     pub(super) left: f64,
@@ -59,7 +59,7 @@ pub struct Plot {
     pub(super) axis: CostAxis,
     pub(super) slider_curve: Option<usize>,
     pub(super) labels: Vec<CurveLabel>,
-    distributions: Vec<Distribution>,
+    distributions: Vec<TrialDistribution>,
 }
 
 /// Estimates the width of a text in pixels, so that the layout does not depend on a loaded font.
@@ -67,20 +67,21 @@ pub(super) fn estimate_width(text: &str) -> f64 {
     text.chars().map(|letter| if letter < '\u{2e80}' { 0.6 } else { 1.0 }).sum::<f64>() * FONT_PX
 }
 
-impl Plot {
+impl CumulativePlot {
     /// Lays out the results so far.
     #[must_use]
-    pub fn new(results: &Results, width: f64, height: f64) -> Plot {
-        let distributions: Vec<Distribution> = results.curves().iter().map(|it| it.distribution()).collect();
+    pub fn new(results: &ExperimentResults, width: f64, height: f64) -> CumulativePlot {
+        let distributions: Vec<TrialDistribution> =
+            results.curves().iter().map(|it| it.distribution()).collect();
         let columns = distributions.iter().filter(|it| it.unfinished() > 0).count() as f64;
         let right = width - MARGIN_RIGHT_PX - columns * COLUMN_PX;
 
-        let last_finished = |it: &Distribution| it.cost((it.count() - it.unfinished()).checked_sub(1)?);
+        let last_finished = |it: &TrialDistribution| it.cost((it.count() - it.unfinished()).checked_sub(1)?);
         let low = distributions.iter().filter_map(|it| it.cost(0)).min().unwrap_or(0);
         let high = distributions.iter().filter_map(last_finished).max().unwrap_or(1_000_000);
 
         let metric = results.experiment().metric();
-        let mut plot = Plot {
+        let mut plot = CumulativePlot {
             metric,
             size: (width, height),
             left: MARGIN_LEFT_PX,
@@ -102,7 +103,7 @@ impl Plot {
 
     /// Returns the distribution of each curve.
     #[must_use]
-    pub fn distributions(&self) -> &[Distribution] {
+    pub fn distributions(&self) -> &[TrialDistribution] {
         &self.distributions
     }
 
@@ -142,7 +143,7 @@ impl Plot {
 
     /// Returns the trial of a curve that `statistic` selects.
     #[must_use]
-    pub fn find(&self, curve: usize, statistic: Statistic) -> Option<PlotPoint> {
+    pub fn find(&self, curve: usize, statistic: RankStatistic) -> Option<PlotPoint> {
         let distribution = self.distributions.get(curve).filter(|it| it.count() > 0)?;
         Some(PlotPoint { curve, rank: distribution.rank(statistic) })
     }

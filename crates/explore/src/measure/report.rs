@@ -1,26 +1,26 @@
 //! Formats the results of an experiment as sentences and as CSV.
 
-use super::distribution::{Distribution, Statistic};
-use super::metric::Metric;
+use super::distribution::{RankStatistic, TrialDistribution};
+use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use super::results::{Curve, Results};
+use super::results::{ExperimentResults, SettingCurve};
 use super::setting::TrialSetting;
 use super::trial::TRIAL_EVENTS_MAX;
-use crate::i18n::{Said, all, say};
+use crate::i18n::{LocalizedText, all, say};
 use std::fmt::Write as _;
 
-impl Metric {
+impl TrialMetric {
     /// Formats a trial's value with its unit, or says that the trial did not finish.
     #[must_use]
-    pub fn describe(self, value: Option<u32>) -> Said {
+    pub fn describe(self, value: Option<u32>) -> LocalizedText {
         value.map_or_else(|| say!("measure-unfinished"), |value| self.rounded(value))
     }
 }
 
-impl Results {
+impl ExperimentResults {
     /// Returns a title that names the metric and the compared parameter.
     #[must_use]
-    pub fn title(&self) -> Said {
+    pub fn title(&self) -> LocalizedText {
         let experiment = self.experiment();
         let setting = &experiment.settings()[0];
         let is_fresh = experiment.settings().iter().all(|setting| setting.has_fresh_timers);
@@ -59,7 +59,7 @@ impl Results {
 
     /// The slider's parameter and its value.
     #[must_use]
-    pub fn slider_label(&self) -> Option<[Said; 2]> {
+    pub fn slider_label(&self) -> Option<[LocalizedText; 2]> {
         let parameter = self.experiment().slider()?.parameter;
         Some([parameter.describe(), self.experiment().settings().last()?.label(parameter)])
     }
@@ -69,7 +69,7 @@ impl Results {
     ///
     /// A second sentence names the settings in which the limit of events stopped a trial.
     #[must_use]
-    pub fn finding(&self) -> Option<Said> {
+    pub fn finding(&self) -> Option<LocalizedText> {
         let finding = self.compare_percentiles()?;
         let stopped = self.curves().iter().filter(|curve| curve.reached_event_limit == Some(true));
         let labels: Vec<String> = stopped.map(|curve| curve.label().into()).collect();
@@ -81,11 +81,11 @@ impl Results {
         Some(say!("measure-event-limit", finding, labels = all(labels), most = TRIAL_EVENTS_MAX, metric))
     }
 
-    fn compare_percentiles(&self) -> Option<Said> {
+    fn compare_percentiles(&self) -> Option<LocalizedText> {
         let begun = self.curves().iter().enumerate().filter(|(_, curve)| !curve.values().is_empty());
         let curves: Vec<_> = begun.map(|(index, curve)| (index, curve, curve.distribution())).collect();
 
-        let badness = |it: &Distribution| it.badness(Statistic::P99);
+        let badness = |it: &TrialDistribution| it.badness(RankStatistic::P99);
         let best = curves.iter().min_by_key(|(_, _, it)| badness(it))?;
         let worst = curves.iter().max_by_key(|(_, _, it)| badness(it))?;
         let own = curves.iter().find(|(index, ..)| Some(*index) == self.experiment().slider_curve());
@@ -93,10 +93,11 @@ impl Results {
         let other = if badness(&subject.2) == badness(&worst.2) { best } else { worst };
 
         let metric = self.experiment().metric();
-        let clause = |(_, curve, distribution): &(usize, &Curve, Distribution), is_short: bool| {
+        let clause = |(_, curve, distribution): &(usize, &SettingCurve, TrialDistribution),
+                      is_short: bool| {
             let label = curve.label();
             let trials = distribution.count();
-            match distribution.value(Statistic::P99).map(|value| metric.rounded(value)) {
+            match distribution.value(RankStatistic::P99).map(|value| metric.rounded(value)) {
                 Some(value) if is_short => say!("measure-contrast", label, metric = metric.name(), value),
                 Some(value) => say!("measure-p99", label, metric = metric.name(), value),
                 None => say!("measure-no-p99", label, count = distribution.unfinished(), trials),
@@ -107,7 +108,7 @@ impl Results {
         Some(match other.0 == subject.0 {
             true => say!("measure-finding", first),
             false => {
-                let second = clause(other, subject.2.value(Statistic::P99).is_some());
+                let second = clause(other, subject.2.value(RankStatistic::P99).is_some());
                 say!("measure-findings", first, second)
             }
         })
@@ -115,7 +116,12 @@ impl Results {
 
     /// Describes one trial: its setting, value, rank and seed.
     #[must_use]
-    pub fn describe(&self, curve: usize, distribution: &Distribution, rank: usize) -> Option<Said> {
+    pub fn describe(
+        &self,
+        curve: usize,
+        distribution: &TrialDistribution,
+        rank: usize,
+    ) -> Option<LocalizedText> {
         let result = distribution.get(rank)?;
         let experiment = self.experiment();
         Some(say!(

@@ -1,19 +1,19 @@
 //! Runs the trials of an experiment, and stores their values.
 
-use super::distribution::Distribution;
+use super::distribution::TrialDistribution;
 use super::experiment::Experiment;
 use super::parameter::TrialParameter;
 use super::setting::TrialSetting;
 use super::trial::TrialRun;
 use crate::fuzz::parallel_seeds::for_seeds;
-use crate::i18n::Said;
+use crate::i18n::LocalizedText;
 
 /// A thread takes this many trials at once, since one may take only microseconds.
 const BATCH: u32 = 32;
 
 /// One setting, and the values of the trials that have run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Curve {
+pub struct SettingCurve {
     setting: TrialSetting,
     compared: TrialParameter,
     values: Vec<Option<u32>>,
@@ -21,7 +21,7 @@ pub struct Curve {
     pub(super) reached_event_limit: Option<bool>,
 }
 
-impl Curve {
+impl SettingCurve {
     /// Appends the values of the next trials, as far as the experiment has trials left.
     fn append(&mut self, experiment: &Experiment, values: &[Option<u32>]) {
         for (trial, &value) in (self.values.len() as u32..experiment.trials()).zip(values) {
@@ -35,7 +35,7 @@ impl Curve {
 
     /// Returns the curve's label: its value of the compared parameter.
     #[must_use]
-    pub fn label(&self) -> Said {
+    pub fn label(&self) -> LocalizedText {
         self.setting.label(self.compared)
     }
 
@@ -54,36 +54,40 @@ impl Curve {
 
     /// Returns the values sorted from best to worst.
     #[must_use]
-    pub fn distribution(&self) -> Distribution {
-        Distribution::new(self.setting.metric, &self.values)
+    pub fn distribution(&self) -> TrialDistribution {
+        TrialDistribution::new(self.setting.metric, &self.values)
     }
 }
 
 /// An experiment with a curve for each setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Results {
+pub struct ExperimentResults {
     experiment: Experiment,
-    curves: Vec<Curve>,
+    curves: Vec<SettingCurve>,
 }
 
-impl Results {
+impl ExperimentResults {
     /// Returns empty results, in which no trial has run.
     #[must_use]
-    pub fn new(experiment: Experiment) -> Results {
+    pub fn new(experiment: Experiment) -> ExperimentResults {
         let compared = experiment.compared();
-        let curve = |setting: &TrialSetting| Curve {
+        let curve = |setting: &TrialSetting| SettingCurve {
             setting: setting.clone(),
             compared,
             values: Vec::new(),
             reached_event_limit: None,
         };
-        Results { curves: experiment.settings().iter().map(curve).collect(), experiment }
+        ExperimentResults { curves: experiment.settings().iter().map(curve).collect(), experiment }
     }
 
     /// Runs the missing trials, alternating between the settings, until `go_on` returns false. The values
     /// don't depend on the number of threads.
     #[must_use]
-    pub fn complete(mut self, threads: usize, mut go_on: impl FnMut(&Results) -> bool + Send) -> Results {
+    pub fn complete(
+        mut self,
+        threads: usize,
+        mut go_on: impl FnMut(&ExperimentResults) -> bool + Send,
+    ) -> ExperimentResults {
         let experiment = self.experiment.clone();
         let known: Vec<u32> = self.curves.iter().map(|curve| curve.values.len() as u32).collect();
         let count = known.len() as u64;
@@ -105,8 +109,8 @@ impl Results {
 
     /// Returns results for another experiment, which reuse the values of the settings that both have.
     #[must_use]
-    pub fn reused_for(&self, experiment: Experiment) -> Results {
-        let mut results = Results::new(experiment);
+    pub fn reused_for(&self, experiment: Experiment) -> ExperimentResults {
+        let mut results = ExperimentResults::new(experiment);
         for curve in &self.curves {
             results.add(&curve.setting, self.experiment.seed(0), &curve.values);
         }
@@ -131,7 +135,7 @@ impl Results {
 
     /// Returns one curve for each setting.
     #[must_use]
-    pub fn curves(&self) -> &[Curve] {
+    pub fn curves(&self) -> &[SettingCurve] {
         &self.curves
     }
 

@@ -1,26 +1,26 @@
 //! The parameter values of one setting of an experiment. Together with a seed they determine a trial.
 
-use super::metric::Metric;
+use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use crate::i18n::{Said, all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::TimerRange;
-use crate::sim::options::Field;
+use crate::sim::options::OptionField;
 use crate::sim::options::numbers::{ms, ms_text, whole};
-use crate::sim::{Fault, LinkPreset, Options, SPAN_US_MAX, Seed, Setup};
+use crate::sim::{LinkPreset, SPAN_US_MAX, ScheduledFault, Seed, Setup, SimOptions};
 
 /// One setting of an experiment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialSetting {
-    pub(super) metric: Metric,
+    pub(super) metric: TrialMetric,
     pub(super) servers: u8,
-    pub(super) options: Options,
+    pub(super) options: SimOptions,
     /// How many servers are down, including the leader that crashes in a failover.
     pub(super) down: u8,
     /// Whether a failover begins without a leader, with all timers started at once.
     pub(super) has_fresh_timers: bool,
     pub(super) has_uneven_logs: bool,
     pub(super) limit_us: u64,
-    pub(super) fault: Option<Fault>,
+    pub(super) fault: Option<ScheduledFault>,
     pub(super) every_us: u64,
     pub(super) for_us: u64,
     pub(super) within_us: u64,
@@ -29,9 +29,10 @@ pub struct TrialSetting {
     is_heartbeat_set: bool,
 }
 
-fn list_faults() -> impl Iterator<Item = (&'static str, Option<Fault>)> {
-    let plain = Fault::PLAIN.into_iter().map(|fault| (fault.name(), Some(fault)));
-    let links = LinkPreset::ALL.into_iter().map(|preset| (preset.name(), Some(Fault::Links(preset))));
+fn list_faults() -> impl Iterator<Item = (&'static str, Option<ScheduledFault>)> {
+    let plain = ScheduledFault::PLAIN.into_iter().map(|fault| (fault.name(), Some(fault)));
+    let links =
+        LinkPreset::ALL.into_iter().map(|preset| (preset.name(), Some(ScheduledFault::Links(preset))));
     [("none", None)].into_iter().chain(plain).chain(links)
 }
 
@@ -56,17 +57,17 @@ fn read_count(value: &str) -> Result<u8, String> {
 }
 
 impl TrialSetting {
-    pub(super) fn new(metric: Metric) -> TrialSetting {
-        let options = Options::default();
+    pub(super) fn new(metric: TrialMetric) -> TrialSetting {
+        let options = SimOptions::default();
         TrialSetting {
             metric,
             servers: 5,
-            options: Options { heartbeat_us: options.election.min_us / 2, ..options },
-            down: u8::from(metric == Metric::Failover),
+            options: SimOptions { heartbeat_us: options.election.min_us / 2, ..options },
+            down: u8::from(metric == TrialMetric::Failover),
             has_fresh_timers: false,
             has_uneven_logs: false,
             limit_us: 10_000_000,
-            fault: Some(Fault::CrashLeader),
+            fault: Some(ScheduledFault::CrashLeader),
             every_us: 5_000_000,
             for_us: 2_000_000,
             within_us: 500_000,
@@ -76,7 +77,7 @@ impl TrialSetting {
     }
 
     /// Parses `typed` as the new value of a parameter.
-    pub(super) fn set(&mut self, parameter: TrialParameter, typed: &str) -> Result<(), Said> {
+    pub(super) fn set(&mut self, parameter: TrialParameter, typed: &str) -> Result<(), LocalizedText> {
         self.read(parameter, typed.trim_end_matches("ms").trim())
             .map_err(|why| say!("measure-wrong-value", name = parameter.name(), value = typed, why))?;
 
@@ -115,7 +116,7 @@ impl TrialSetting {
     }
 
     /// Returns an error if no trial of this setting could measure anything.
-    pub(super) fn check(&self) -> Result<(), Said> {
+    pub(super) fn check(&self) -> Result<(), LocalizedText> {
         self.setup(0).check_new().map_err(|why| say!("measure-sentence", why))?;
 
         let servers = u32::from(self.servers);
@@ -124,7 +125,7 @@ impl TrialSetting {
             return Err(say!("measure-no-majority", servers, down));
         }
 
-        let has_crash = self.metric == Metric::Failover && !self.has_fresh_timers;
+        let has_crash = self.metric == TrialMetric::Failover && !self.has_fresh_timers;
         if has_crash && down == 0 {
             return Err(say!("measure-no-crash"));
         }
@@ -133,7 +134,8 @@ impl TrialSetting {
         }
 
         let first_fault_us = self.fault.map_or(0, |_| self.every_us);
-        if self.metric == Metric::Availability && self.duration_us <= first_fault_us.max(self.within_us) {
+        if self.metric == TrialMetric::Availability && self.duration_us <= first_fault_us.max(self.within_us)
+        {
             return Err(say!("measure-too-short"));
         }
         self.check_fault()
@@ -141,14 +143,14 @@ impl TrialSetting {
 
     /// Rejects a fault that needs more servers. It would never occur, which would look like perfect
     /// availability.
-    fn check_fault(&self) -> Result<(), Said> {
-        if self.metric != Metric::Availability {
+    fn check_fault(&self) -> Result<(), LocalizedText> {
+        if self.metric != TrialMetric::Availability {
             return Ok(());
         }
 
         let least = match self.fault {
-            Some(Fault::Links(preset)) => preset.servers_min(),
-            Some(Fault::Cut | Fault::Partition | Fault::Transfer) => 2,
+            Some(ScheduledFault::Links(preset)) => preset.servers_min(),
+            Some(ScheduledFault::Cut | ScheduledFault::Partition | ScheduledFault::Transfer) => 2,
             _ => 1,
         };
         if usize::from(self.servers) < least { Err(say!("measure-fault-needs", least)) } else { Ok(()) }
@@ -185,7 +187,7 @@ impl TrialSetting {
     }
 
     /// Describes a parameter's value briefly enough to label a curve.
-    pub(super) fn label(&self, parameter: TrialParameter) -> Said {
+    pub(super) fn label(&self, parameter: TrialParameter) -> LocalizedText {
         let value = self.value(parameter).replace('-', "–");
         let kind = match parameter {
             TrialParameter::Servers => return say!("measure-servers", servers = u32::from(self.servers)),
@@ -199,9 +201,9 @@ impl TrialSetting {
             | TrialParameter::Within
             | TrialParameter::Duration => "time",
             TrialParameter::RunOption(_) => match parameter.option().map(|row| row.field) {
-                Some(Field::Time(_) | Field::Range(_)) => "time",
-                Some(Field::Share(_)) => "share",
-                Some(Field::Flag(_)) => "flag",
+                Some(OptionField::Time(_) | OptionField::Range(_)) => "time",
+                Some(OptionField::Share(_)) => "share",
+                Some(OptionField::Flag(_)) => "flag",
                 _ => "other",
             },
         };
@@ -212,9 +214,9 @@ impl TrialSetting {
     pub(super) fn can_lose_writes(&self) -> bool {
         let has_loss = self.options.link.loss_ppm > 0;
         match self.metric {
-            Metric::Failover => false,
-            Metric::Commit => has_loss,
-            Metric::Availability => has_loss || self.fault.is_some(),
+            TrialMetric::Failover => false,
+            TrialMetric::Commit => has_loss,
+            TrialMetric::Availability => has_loss || self.fault.is_some(),
         }
     }
 
@@ -226,7 +228,7 @@ impl TrialSetting {
             TrialParameter::LATENCY,
             TrialParameter::FSYNC,
         ];
-        if self.metric == Metric::Availability {
+        if self.metric == TrialMetric::Availability {
             notable.push(TrialParameter::Fault);
             if self.fault.is_some() {
                 notable.extend([TrialParameter::Every, TrialParameter::For]);

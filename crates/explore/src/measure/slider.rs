@@ -1,14 +1,14 @@
 //! The slider with which the user changes one parameter of an experiment.
 
-use super::metric::Metric;
+use super::metric::TrialMetric;
 use super::parameter::TrialParameter;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use std::ops::RangeInclusive;
 
 /// The slider of an experiment, written as `election=150-{150..600}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Slider {
+pub struct ParameterSlider {
     /// The parameter's name.
     pub name: &'static str,
     /// The slider's range.
@@ -20,8 +20,8 @@ pub struct Slider {
     around: (String, String),
 }
 
-impl Slider {
-    pub(super) fn parse(metric: Metric, text: &str) -> Result<Slider, Said> {
+impl ParameterSlider {
+    pub(super) fn parse(metric: TrialMetric, text: &str) -> Result<ParameterSlider, LocalizedText> {
         let split = || {
             let (name, value) = text.split_once(['=', ' '])?;
             let (before, rest) = value.split_once('{')?;
@@ -33,7 +33,7 @@ impl Slider {
         };
         let (name, range, around) = split().ok_or_else(|| say!("measure-slider-usage"))?;
         let parameter = TrialParameter::parse(metric, name.trim())?;
-        Ok(Slider { name: parameter.name(), parameter, at: *range.start(), range, around })
+        Ok(ParameterSlider { name: parameter.name(), parameter, at: *range.start(), range, around })
     }
 
     /// The parameter's value with the slider at this number.

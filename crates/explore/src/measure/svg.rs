@@ -1,10 +1,10 @@
 //! Renders the plot as SVG. The built-in colours suit white paper; the page's style sheet overrides them by
 //! class.
 
-use super::distribution::Statistic;
+use super::distribution::RankStatistic;
 use super::experiment::SETTINGS_MAX;
-use super::plot::{CurveLabel, FONT_PX, LABEL_GAP_PX, Plot, estimate_width};
-use super::results::Results;
+use super::plot::{CumulativePlot, CurveLabel, FONT_PX, LABEL_GAP_PX, estimate_width};
+use super::results::ExperimentResults;
 use crate::i18n::say;
 use crate::layout::escape_xml;
 
@@ -38,7 +38,7 @@ fn wrap(text: &str, width: f64) -> Vec<String> {
     lines
 }
 
-impl Results {
+impl ExperimentResults {
     /// Returns a standalone SVG file with the title, the summary sentence, the plot and the conditions.
     #[must_use]
     pub fn to_svg(&self) -> String {
@@ -65,13 +65,13 @@ impl Results {
             draw_text((12.0, 24.0), r#"font-size="16" font-weight="bold""#, &title),
             draw_lines(&above, 46.0),
             draw_lines(&below, plot_top + plot_height + LINE_PX),
-            Plot::new(self, width, plot_height).draw(),
+            CumulativePlot::new(self, width, plot_height).draw(),
             '\n',
         )
     }
 }
 
-impl Plot {
+impl CumulativePlot {
     /// Returns an SVG with only the axes and the curves.
     #[must_use]
     pub fn to_svg(&self) -> String {
@@ -97,7 +97,7 @@ impl Plot {
     }
 
     fn draw_axes(&self) -> String {
-        let Plot { left, right, top, bottom, .. } = *self;
+        let CumulativePlot { left, right, top, bottom, .. } = *self;
         let mut grid = String::new();
         let mut texts = String::new();
         for &tick in &self.axis.ticks {
@@ -150,7 +150,7 @@ impl Plot {
                 &format!(r#"<path class="plot-unfinished" d="{path}" {stroke} stroke-dasharray="3 4"/>"#);
         }
 
-        let marked = [Statistic::Median, Statistic::P99].map(|it| self.locate(self.find(curve, it)?));
+        let marked = [RankStatistic::Median, RankStatistic::P99].map(|it| self.locate(self.find(curve, it)?));
         shapes.extend(marked.into_iter().flatten().map(|place| draw_dot(place, 4.0)));
         shapes
     }

@@ -1,12 +1,14 @@
 //! Simulates one trial of an experiment, and measures its value.
 
-use super::metric::{MILLION, Metric};
+use super::metric::{MILLION, TrialMetric};
 use super::setting::TrialSetting;
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term, Unobserved};
-use crate::sim::notation::Shorthand;
-use crate::sim::{Action, BACKGROUND_MAX, Outcome, Purpose, SPAN_US_MAX, Workload, World, draw, within};
-use crate::timeline::{Document, NAME_MAX, Recording, Stamped, Start, moment};
+use crate::sim::notation::ServerShorthand;
+use crate::sim::{
+    Action, BACKGROUND_MAX, RequestOutcome, SPAN_US_MAX, SamplePurpose, Workload, World, sample, within,
+};
+use crate::timeline::{NAME_MAX, Recording, RunDocument, StartState, TimedAction, moment};
 
 /// A trial is stopped after this many events, and counts as unfinished.
 pub const TRIAL_EVENTS_MAX: u64 = 200_000;
@@ -28,8 +30,8 @@ pub struct TrialRun {
 impl TrialRun {
     /// Returns a named document that opens just before the crash, the write or the outage.
     #[must_use]
-    pub fn to_document(&self, name: &str) -> Document {
-        let mut document = Document::of(self.recording.clone());
+    pub fn to_document(&self, name: &str) -> RunDocument {
+        let mut document = RunDocument::of(self.recording.clone());
         document.name = name.chars().take(NAME_MAX).collect();
         document.open.events = Some(self.from);
         document
@@ -40,21 +42,21 @@ impl TrialSetting {
     /// The value of the trial with this seed, or `None` if it does not finish.
     #[must_use]
     pub fn measure(&self, seed: u64) -> Option<u32> {
-        Trial::begin(self, seed)?.run()
+        RunningTrial::begin(self, seed)?.run()
     }
 
     /// Runs a trial again, and returns whether [`TRIAL_EVENTS_MAX`] stopped it.
     pub(super) fn reaches_event_limit(&self, seed: u64) -> bool {
-        let Some(mut trial) = Trial::begin(self, seed) else { return false };
+        let Some(mut trial) = RunningTrial::begin(self, seed) else { return false };
         trial.run().is_none() && trial.world.events() >= TRIAL_EVENTS_MAX
     }
 
     pub(super) fn record(&self, seed: u64) -> Option<TrialRun> {
-        let mut trial = Trial::begin(self, seed)?;
+        let mut trial = RunningTrial::begin(self, seed)?;
         let value = trial.run();
 
-        let states: Vec<String> = self.list_states().iter().map(Shorthand::to_string).collect();
-        let begun = Recording::new(self.setup(seed), Start::State(states.join(" / ")));
+        let states: Vec<String> = self.list_states().iter().map(ServerShorthand::to_string).collect();
+        let begun = Recording::new(self.setup(seed), StartState::State(states.join(" / ")));
         let recording = Recording { actions: trial.actions, end: moment(&trial.world), ..begun };
         let lasts_us = trial.lasts_us.unwrap_or(trial.world.now_us() - trial.from_us);
         Some(TrialRun { recording, from: trial.from, lasts_us, value })
@@ -62,9 +64,9 @@ impl TrialSetting {
 
     /// Returns the servers' start states. S1 leads, unless the timers are fresh. The servers that are down
     /// have the next ids.
-    fn list_states(&self) -> Vec<Shorthand> {
+    fn list_states(&self) -> Vec<ServerShorthand> {
         let has_leader = !self.has_fresh_timers;
-        let last_down = if self.metric == Metric::Failover { self.down } else { self.down + 1 };
+        let last_down = if self.metric == TrialMetric::Failover { self.down } else { self.down + 1 };
         let state = |server: ServerId| {
             let number = server.number();
             // A leader would repair logs that are shorter than its own. So the majority that elected it has
@@ -79,7 +81,7 @@ impl TrialSetting {
                 _ => (number > last_down).then_some(RoleName::Follower),
             };
             let term = Term(1 + u64::from(self.has_uneven_logs));
-            Shorthand {
+            ServerShorthand {
                 server,
                 role,
                 term,
@@ -93,10 +95,10 @@ impl TrialSetting {
     }
 }
 
-struct Trial<'a> {
+struct RunningTrial<'a> {
     setting: &'a TrialSetting,
     world: World,
-    actions: Vec<Stamped>,
+    actions: Vec<TimedAction>,
     /// The start of the interesting part of the run, as a number of events and as a time.
     from: u64,
     from_us: u64,
@@ -104,17 +106,17 @@ struct Trial<'a> {
     lasts_us: Option<u64>,
 }
 
-impl Trial<'_> {
-    fn begin(setting: &TrialSetting, seed: u64) -> Option<Trial<'_>> {
+impl RunningTrial<'_> {
+    fn begin(setting: &TrialSetting, seed: u64) -> Option<RunningTrial<'_>> {
         let world = World::in_state(&setting.setup(seed), &setting.list_states()).ok()?;
-        Some(Trial { setting, world, actions: Vec::new(), from: 0, from_us: 0, lasts_us: None })
+        Some(RunningTrial { setting, world, actions: Vec::new(), from: 0, from_us: 0, lasts_us: None })
     }
 
     fn run(&mut self) -> Option<u32> {
         match self.setting.metric {
-            Metric::Failover => self.time_failover(),
-            Metric::Commit => self.time_commit(),
-            Metric::Availability => self.count_punctual_writes(),
+            TrialMetric::Failover => self.time_failover(),
+            TrialMetric::Commit => self.time_commit(),
+            TrialMetric::Availability => self.count_punctual_writes(),
         }
     }
 
@@ -122,7 +124,7 @@ impl Trial<'_> {
     /// (§9.3).
     fn time_failover(&mut self) -> Option<u32> {
         if !self.setting.has_fresh_timers {
-            self.advance_to(self.draw_phase_us())?;
+            self.advance_to(self.sample_phase_us())?;
             (self.from, self.from_us) = (self.world.events(), self.world.now_us());
             self.act(Action::crash(ServerId::new(1)?))?;
         }
@@ -135,12 +137,14 @@ impl Trial<'_> {
         }
 
         // After two heartbeats, a leader that pipelines knows where the logs agree.
-        self.advance_to(self.world.now_us() + 2 * self.setting.options.heartbeat_us + self.draw_phase_us())?;
+        self.advance_to(
+            self.world.now_us() + 2 * self.setting.options.heartbeat_us + self.sample_phase_us(),
+        )?;
 
         (self.from, self.from_us) = (self.world.events(), self.world.now_us());
         self.act(Action::submit(Op::put("x", "1")))?;
         let time_us = self.time_until(is_client_idle)?;
-        matches!(self.world.clients()[0].finished.back()?.outcome, Outcome::Done(_)).then_some(time_us)
+        matches!(self.world.clients()[0].finished.back()?.outcome, RequestOutcome::Done(_)).then_some(time_us)
     }
 
     /// Opens the client's session with a first write, which is neither timed nor subject to the trial's time limit.
@@ -174,7 +178,7 @@ impl Trial<'_> {
             self.advance_to(due_us)?;
             if turn > clients {
                 let last = self.world.clients()[slot + 1].finished.back();
-                let is_done = |outcome: &Outcome| matches!(outcome, Outcome::Done(_));
+                let is_done = |outcome: &RequestOutcome| matches!(outcome, RequestOutcome::Done(_));
                 let is_punctual =
                     last.is_some_and(|it| it.called_us + within_us == due_us && is_done(&it.outcome));
                 tally.count(is_punctual, events_before[slot]);
@@ -189,9 +193,9 @@ impl Trial<'_> {
 
     /// Samples a time within one heartbeat interval. No fault schedule uses subject 0, so the sample is
     /// independent of theirs.
-    fn draw_phase_us(&self) -> u64 {
+    fn sample_phase_us(&self) -> u64 {
         within(
-            draw(self.world.setup().seed, Purpose::Schedule, 0, 0, 0),
+            sample(self.world.setup().seed, SamplePurpose::Schedule, 0, 0, 0),
             0,
             self.setting.options.heartbeat_us - 1,
         )
@@ -200,7 +204,7 @@ impl Trial<'_> {
     fn act(&mut self, action: Action) -> Option<()> {
         let when = moment(&self.world);
         self.world.act(&action, &mut Unobserved).ok()?;
-        self.actions.push(Stamped { when, action });
+        self.actions.push(TimedAction { when, action });
         Some(())
     }
 

@@ -1,42 +1,43 @@
 //! Names for the bounds of a search, and the set of those that a search has reached.
 
-use super::model::Bounds;
+use super::model::SearchBounds;
 
 /// One of the bounds that keep a search finite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Bound {
-    /// [`Bounds::term_max`].
+pub enum BoundKind {
+    /// [`SearchBounds::term_max`].
     Terms,
-    /// [`Bounds::log_max`].
+    /// [`SearchBounds::log_max`].
     Logs,
-    /// [`Bounds::restarts_max`].
+    /// [`SearchBounds::restarts_max`].
     Restarts,
-    /// [`Bounds::messages_max`].
+    /// [`SearchBounds::messages_max`].
     Messages,
 }
 
-impl Bound {
+impl BoundKind {
     /// Every kind of bound.
-    pub const ALL: [Bound; 4] = [Bound::Terms, Bound::Logs, Bound::Restarts, Bound::Messages];
+    pub const ALL: [BoundKind; 4] =
+        [BoundKind::Terms, BoundKind::Logs, BoundKind::Restarts, BoundKind::Messages];
 
     /// Returns the bound's name on the command line and in the JavaScript API.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Bound::Terms => "terms",
-            Bound::Logs => "logs",
-            Bound::Restarts => "restarts",
-            Bound::Messages => "messages",
+            BoundKind::Terms => "terms",
+            BoundKind::Logs => "logs",
+            BoundKind::Restarts => "restarts",
+            BoundKind::Messages => "messages",
         }
     }
 
     /// Returns the value of this bound in `bounds`.
-    pub(super) fn of(self, bounds: &Bounds) -> u64 {
+    pub(super) fn value_in(self, bounds: &SearchBounds) -> u64 {
         match self {
-            Bound::Terms => bounds.term_max,
-            Bound::Logs => bounds.log_max,
-            Bound::Restarts => bounds.restarts_max.into(),
-            Bound::Messages => bounds.messages_max.into(),
+            BoundKind::Terms => bounds.term_max,
+            BoundKind::Logs => bounds.log_max,
+            BoundKind::Restarts => bounds.restarts_max.into(),
+            BoundKind::Messages => bounds.messages_max.into(),
         }
     }
 }
@@ -46,7 +47,7 @@ impl Bound {
 pub struct BoundSet(u8);
 
 impl BoundSet {
-    pub(super) fn add(&mut self, bound: Bound) {
+    pub(super) fn add(&mut self, bound: BoundKind) {
         self.0 |= 1 << bound as u8;
     }
 
@@ -56,12 +57,12 @@ impl BoundSet {
 
     /// Returns whether the set contains `bound`.
     #[must_use]
-    pub fn has(self, bound: Bound) -> bool {
+    pub fn has(self, bound: BoundKind) -> bool {
         self.0 >> (bound as u8) & 1 == 1
     }
 
     /// Iterates over the bounds in the set.
-    pub fn iter(self) -> impl Iterator<Item = Bound> {
-        Bound::ALL.into_iter().filter(move |&bound| self.has(bound))
+    pub fn iter(self) -> impl Iterator<Item = BoundKind> {
+        BoundKind::ALL.into_iter().filter(move |&bound| self.has(bound))
     }
 }

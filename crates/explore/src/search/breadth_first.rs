@@ -5,11 +5,11 @@
 //! The order of the states does not depend on the number of workers, so neither does the run that is found.
 
 use super::bound::BoundSet;
-use super::compact_step::Move;
-use super::model::{Bounds, Model};
-use super::state_space::{Frame, Parts, Space};
-use super::step::{Gesture, Grain};
-use super::visited_states::{Place, SHARDS, Shard, shard_of};
+use super::compact_step::CompactStep;
+use super::model::{ModelState, SearchBounds};
+use super::state_space::{SharedPools, StateSpace, StateSpaceConfig};
+use super::step::{Granularity, SearchStep};
+use super::visited_states::{SHARDS, StateAddress, VisitedShard, shard_of};
 use crate::check::Property;
 use crate::check::goal::Goal;
 use crate::raft::Rules;
@@ -21,17 +21,17 @@ const DEFAULT_BYTES_MAX: u64 = 2 * 1024 * 1024 * 1024;
 
 /// The settings of a search: its start state, goal, rules and limits.
 #[derive(Clone, Debug)]
-pub struct Search {
+pub struct SearchConfig {
     /// The start state.
-    pub from: Model,
+    pub from: ModelState,
     /// The condition to reach.
     pub goal: Goal,
     /// The rules in force.
     pub rules: Rules,
     /// Whether a step is a whole RPC or a single message.
-    pub grain: Grain,
+    pub grain: Granularity,
     /// The limits on terms, logs, restarts and messages.
-    pub bounds: Bounds,
+    pub bounds: SearchBounds,
     /// The maximum number of steps in a run.
     pub steps_max: u32,
     /// The maximum number of distinct states to store.
@@ -47,16 +47,16 @@ pub struct Search {
     pub symmetry: bool,
 }
 
-impl Search {
+impl SearchConfig {
     /// Returns a search from a new cluster, with the default bounds of `grain`.
     #[must_use]
-    pub fn new(servers: u8, grain: Grain, goal: Goal) -> Search {
-        Search {
-            from: Model::new(servers),
+    pub fn new(servers: u8, grain: Granularity, goal: Goal) -> SearchConfig {
+        SearchConfig {
+            from: ModelState::new(servers),
             goal,
             rules: Rules::ALL_ON,
             grain,
-            bounds: Bounds::of(grain),
+            bounds: SearchBounds::of(grain),
             steps_max: DEFAULT_STEPS_MAX,
             states_max: u64::MAX,
             bytes_max: DEFAULT_BYTES_MAX,
@@ -70,44 +70,44 @@ impl Search {
         self.stop.load(Ordering::Relaxed)
     }
 
-    fn frame(&self) -> Frame {
-        Frame {
+    fn space_config(&self) -> StateSpaceConfig {
+        StateSpaceConfig {
             servers: self.from.servers.len(),
             rules: self.rules,
             bounds: self.bounds,
             grain: self.grain,
             symmetric: self.symmetry && !self.goal.names_servers() && self.from.is_symmetric(),
-            forgets: !self.goal.names_old_terms(),
-            tells: false,
+            forgets_old_terms: !self.goal.names_old_terms(),
+            reports_violations: false,
         }
     }
 }
 
 /// WebAssembly has no threads here, and this constant lets the compiler drop the code for them.
-const ALONE: bool = cfg!(target_family = "wasm");
+const IS_SINGLE_THREADED: bool = cfg!(target_family = "wasm");
 
 /// Returns the number of threads that can run in parallel.
 #[must_use]
 pub fn threads() -> usize {
-    if ALONE { 1 } else { std::thread::available_parallelism().map_or(1, usize::from) }
+    if IS_SINGLE_THREADED { 1 } else { std::thread::available_parallelism().map_or(1, usize::from) }
 }
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct SearchResult {
     /// A shortest run to the goal, if one was found.
-    pub run: Option<Vec<Gesture>>,
+    pub run: Option<Vec<SearchStep>>,
     /// Why the search stopped.
-    pub ended: Ended,
+    pub ended: StopReason,
     /// The statistics at the end of the search.
-    pub progress: Progress,
+    pub progress: SearchProgress,
     /// The bounds that excluded some step. Raising them may make more states reachable.
     pub met: BoundSet,
 }
 
 /// Why a search ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ended {
+pub enum StopReason {
     /// The goal was found.
     Found,
     /// All states within the bounds were visited, and the goal holds in none.
@@ -124,7 +124,7 @@ pub enum Ended {
 
 /// The statistics of a search so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub struct SearchProgress {
     /// How many distinct states were seen.
     pub states: u64,
     /// How many transitions were computed.
@@ -138,196 +138,197 @@ pub struct Progress {
 }
 
 /// The number of frontier states that a worker takes at a time.
-const PIECE: usize = 512;
+const CHUNK_STATES: usize = 512;
 /// The number of chunks that are expanded before their successors are inserted into the visited set.
-const PIECES: usize = 64;
+const CHUNKS_PER_ROUND: usize = 64;
 /// The number of new successors per state that the memory estimate assumes.
-const NEW_MAX: usize = 6;
+const NEW_SUCCESSORS_MAX: usize = 6;
 /// The parent of the start state.
-const NO_PARENT: Place = Place { shard: 0, at: u32::MAX };
+const NO_PARENT: StateAddress = StateAddress { shard: 0, at: u32::MAX };
 
 /// The unvisited successors of one chunk of the frontier.
 #[derive(Debug, Default)]
-struct Harvest {
+struct SuccessorBatch {
     /// For each shard, the successors' rows, concatenated.
     rows: [Vec<u32>; SHARDS],
     /// For each shard, the hash, the parent and the length of each row.
-    heads: [Vec<(u64, Place, u32)>; SHARDS],
+    headers: [Vec<(u64, StateAddress, u32)>; SHARDS],
     steps: u64,
     /// The parent and the row of the first successor in which the goal holds.
-    goal: Option<(Place, Vec<u32>)>,
+    goal: Option<(StateAddress, Vec<u32>)>,
     /// For [`first_violations`]: the parent and the row of the first successor that violates each property.
-    told: Vec<(Property, Place, Vec<u32>)>,
+    violations: Vec<(Property, StateAddress, Vec<u32>)>,
 }
 
 /// Searches for a shortest run to a state in which the goal holds. `watch` periodically receives the
 /// progress, and returns whether to continue.
-pub fn search(search: &Search, mut watch: impl FnMut(&Progress) -> bool) -> Found {
-    let frame = search.frame();
-    let pools = Parts::default();
-    let workers = (0..search.threads.max(1)).map(|_| Space::new(&pools, frame)).collect();
-    Level::new(search, workers).run(&pools, &mut watch)
+pub fn search(search: &SearchConfig, mut watch: impl FnMut(&SearchProgress) -> bool) -> SearchResult {
+    let frame = search.space_config();
+    let pools = SharedPools::default();
+    let workers = (0..search.threads.max(1)).map(|_| StateSpace::new(&pools, frame)).collect();
+    RunningSearch::new(search, workers).run(&pools, &mut watch)
 }
 
 /// Searches for a shortest violation of each of these properties of Figure 3, and ignores the goal of
 /// `search`.
 ///
-/// Returns the runs found within the bounds, and a result that says [`Ended::Found`] if there is one for
+/// Returns the runs found within the bounds, and a result that says [`StopReason::Found`] if there is one for
 /// every property. A run continues after a violation, since it may violate other properties later.
 pub fn first_violations(
-    search: &Search,
+    search: &SearchConfig,
     properties: &[Property],
-    mut watch: impl FnMut(&Progress) -> bool,
-) -> (Vec<(Property, Vec<Gesture>)>, Found) {
-    let frame = Frame { tells: true, ..search.frame() };
-    let pools = Parts::default();
-    let workers = (0..search.threads.max(1)).map(|_| Space::new(&pools, frame)).collect();
-    let mut running = Level { wanted: properties, ..Level::new(search, workers) };
+    mut watch: impl FnMut(&SearchProgress) -> bool,
+) -> (Vec<(Property, Vec<SearchStep>)>, SearchResult) {
+    let frame = StateSpaceConfig { reports_violations: true, ..search.space_config() };
+    let pools = SharedPools::default();
+    let workers = (0..search.threads.max(1)).map(|_| StateSpace::new(&pools, frame)).collect();
+    let mut running = RunningSearch { wanted: properties, ..RunningSearch::new(search, workers) };
     let found = running.run(&pools, &mut watch);
-    (running.told, found)
+    (running.violations, found)
 }
 
 /// Returns the state after each step of `run`. Stops at the first step that is not possible.
 #[must_use]
-pub fn states(search: &Search, run: &[Gesture]) -> Vec<Model> {
-    let pools = Parts::default();
-    let mut space = Space::new(&pools, search.frame());
-    let mut row = space.row(&search.from);
+pub fn states(search: &SearchConfig, run: &[SearchStep]) -> Vec<ModelState> {
+    let pools = SharedPools::default();
+    let mut space = StateSpace::new(&pools, search.space_config());
+    let mut row = space.encode(&search.from);
 
     let mut moves = Vec::new();
     let mut after = Vec::new();
     let mut states = Vec::new();
     for gesture in run {
-        space.moves(&row, &mut moves);
-        let Some(step) = moves.iter().copied().find(|&step| space.gesture(&row, step) == *gesture) else {
+        space.list_enabled_steps(&row, &mut moves);
+        let Some(step) = moves.iter().copied().find(|&step| space.decode_step(&row, step) == *gesture) else {
             break;
         };
-        if !space.make(&row, step, &mut after) {
+        if !space.apply_step(&row, step, &mut after) {
             break;
         }
         std::mem::swap(&mut row, &mut after);
-        states.push(space.model(&row));
+        states.push(space.decode(&row));
     }
     states
 }
 
 /// The workers and the visited states of a search in progress.
-struct Level<'a> {
-    search: &'a Search,
-    workers: Vec<Space<'a>>,
-    shards: [Shard; SHARDS],
-    progress: Progress,
+struct RunningSearch<'a> {
+    search: &'a SearchConfig,
+    workers: Vec<StateSpace<'a>>,
+    shards: [VisitedShard; SHARDS],
+    progress: SearchProgress,
     /// For [`first_violations`]: the properties to violate, and the runs found so far.
     wanted: &'a [Property],
-    told: Vec<(Property, Vec<Gesture>)>,
+    violations: Vec<(Property, Vec<SearchStep>)>,
 }
 
-impl<'a> Level<'a> {
-    fn new(search: &'a Search, workers: Vec<Space<'a>>) -> Level<'a> {
-        Level {
+impl<'a> RunningSearch<'a> {
+    fn new(search: &'a SearchConfig, workers: Vec<StateSpace<'a>>) -> RunningSearch<'a> {
+        RunningSearch {
             search,
             workers,
             shards: Default::default(),
-            progress: Progress::default(),
+            progress: SearchProgress::default(),
             wanted: &[],
-            told: Vec::new(),
+            violations: Vec::new(),
         }
     }
 
-    fn run(&mut self, pools: &Parts, watch: &mut impl FnMut(&Progress) -> bool) -> Found {
+    fn run(&mut self, pools: &SharedPools, watch: &mut impl FnMut(&SearchProgress) -> bool) -> SearchResult {
         let space = &mut self.workers[0];
-        let mut start = space.row(&self.search.from);
-        space.remember(&mut start, &self.search.goal);
-        if space.holds(&start, &self.search.goal) {
-            return self.end(Ended::Found, Some(Vec::new()));
+        let mut start = space.encode(&self.search.from);
+        space.update_goal_memory(&mut start, &self.search.goal);
+        if space.goal_holds(&start, &self.search.goal) {
+            return self.finish(StopReason::Found, Some(Vec::new()));
         }
 
-        space.told(&mut start);
-        space.canonical(&mut start);
-        let hash = space.print(&start);
+        space.take_violations(&mut start);
+        space.canonicalize(&mut start);
+        let hash = space.hash_row(&start);
         let shard = shard_of(hash);
         let first = self.shards[shard].add(hash, &start, NO_PARENT);
-        let mut frontier: Vec<Place> = first.map(|at| Place { shard: shard as u8, at }).into_iter().collect();
+        let mut frontier: Vec<StateAddress> =
+            first.map(|at| StateAddress { shard: shard as u8, at }).into_iter().collect();
         self.progress.states = 1;
 
         for depth in 0..self.search.steps_max {
             self.progress.depth = depth;
-            let ends: Vec<Option<u32>> = self.shards.iter().map(Shard::last).collect();
-            for round in frontier.chunks(PIECE * PIECES) {
+            let ends: Vec<Option<u32>> = self.shards.iter().map(VisitedShard::last).collect();
+            for round in frontier.chunks(CHUNK_STATES * CHUNKS_PER_ROUND) {
                 self.progress.frontier = frontier.len() as u64;
-                if let Some(ended) = self.limit(pools, round.len(), watch) {
-                    return self.end(ended, None);
+                if let Some(ended) = self.check_limits(pools, round.len(), watch) {
+                    return self.finish(ended, None);
                 }
 
                 let batches = self.expand(round);
                 if let Some((from, row)) = batches.iter().find_map(|batch| batch.goal.clone()) {
                     self.progress.depth = depth + 1;
-                    let run = self.way_to(from, &row);
-                    return self.end(Ended::Found, Some(run));
+                    let run = self.reconstruct_run(from, &row);
+                    return self.finish(StopReason::Found, Some(run));
                 }
                 if self.search.is_cancelled() {
-                    return self.end(Ended::Cancelled, None);
+                    return self.finish(StopReason::Cancelled, None);
                 }
 
-                self.hear(&batches);
-                if !self.wanted.is_empty() && self.told.len() == self.wanted.len() {
+                self.record_violations(&batches);
+                if !self.wanted.is_empty() && self.violations.len() == self.wanted.len() {
                     self.progress.depth = depth + 1;
-                    return self.end(Ended::Found, None);
+                    return self.finish(StopReason::Found, None);
                 }
-                self.gather(&batches);
+                self.insert_successors(&batches);
             }
 
             frontier = self.newer_than(&ends);
             if frontier.is_empty() {
-                return self.end(Ended::Exhausted, None);
+                return self.finish(StopReason::Exhausted, None);
             }
         }
 
         self.progress.depth = self.search.steps_max;
-        self.end(Ended::Steps, None)
+        self.finish(StopReason::Steps, None)
     }
 
     /// Stores the run to each wanted property that these successors violate for the first time.
-    fn hear(&mut self, batches: &[Harvest]) {
-        for (property, from, row) in batches.iter().flat_map(|batch| &batch.told) {
-            let is_new = self.told.iter().all(|(known, _)| known != property);
+    fn record_violations(&mut self, batches: &[SuccessorBatch]) {
+        for (property, from, row) in batches.iter().flat_map(|batch| &batch.violations) {
+            let is_new = self.violations.iter().all(|(known, _)| known != property);
             if is_new && self.wanted.contains(property) {
-                let run = self.way_to(*from, row);
-                self.told.push((*property, run));
+                let run = self.reconstruct_run(*from, row);
+                self.violations.push((*property, run));
             }
         }
     }
 
-    fn end(&self, ended: Ended, run: Option<Vec<Gesture>>) -> Found {
+    fn finish(&self, ended: StopReason, run: Option<Vec<SearchStep>>) -> SearchResult {
         let mut met = BoundSet::default();
-        self.workers.iter().for_each(|worker| met.extend(worker.met));
-        Found { run, ended, progress: self.progress, met }
+        self.workers.iter().for_each(|worker| met.extend(worker.bounds_reached));
+        SearchResult { run, ended, progress: self.progress, met }
     }
 
     /// Reports progress, and returns a reason to stop if the search must not expand `more` further states.
-    fn limit(
+    fn check_limits(
         &mut self,
-        pools: &Parts,
+        pools: &SharedPools,
         more: usize,
-        watch: &mut impl FnMut(&Progress) -> bool,
-    ) -> Option<Ended> {
+        watch: &mut impl FnMut(&SearchProgress) -> bool,
+    ) -> Option<StopReason> {
         // Estimate the memory after this round. Only a few successors of each state are new.
         let row_words = self.search.from.servers.len() + 1 + usize::from(self.search.bounds.messages_max);
-        let successors = more * NEW_MAX;
-        let cache_bytes = pools.bytes() + self.workers.iter().map(Space::bytes).sum::<u64>();
+        let successors = more * NEW_SUCCESSORS_MAX;
+        let cache_bytes = pools.bytes() + self.workers.iter().map(StateSpace::bytes).sum::<u64>();
         // The successors are buffered in vectors first, whose capacity may be twice their length.
-        let successor_bytes = row_words * size_of::<u32>() + size_of::<(u64, Place, u32)>();
+        let successor_bytes = row_words * size_of::<u32>() + size_of::<(u64, StateAddress, u32)>();
         let buffer_bytes = (2 * successors * successor_bytes) as u64;
         let needed_bytes = cache_bytes + buffer_bytes + self.visited_bytes(successors, row_words);
         self.progress.bytes = cache_bytes + self.visited_bytes(0, row_words);
 
         if !watch(&self.progress) || self.search.is_cancelled() {
-            return Some(Ended::Cancelled);
+            return Some(StopReason::Cancelled);
         }
         if self.progress.states >= self.search.states_max {
-            return Some(Ended::States);
+            return Some(StopReason::States);
         }
-        (needed_bytes > self.search.bytes_max).then_some(Ended::Memory)
+        (needed_bytes > self.search.bytes_max).then_some(StopReason::Memory)
     }
 
     /// Estimates the size of the visited set after `more` states are added.
@@ -337,30 +338,30 @@ impl<'a> Level<'a> {
 
     /// Returns the unvisited successors of `states`, in the order of the chunks. The result is incomplete if
     /// the search is cancelled meanwhile.
-    fn expand(&mut self, states: &[Place]) -> Vec<Harvest> {
-        let chunks: Vec<&[Place]> = states.chunks(PIECE).collect();
+    fn expand(&mut self, states: &[StateAddress]) -> Vec<SuccessorBatch> {
+        let chunks: Vec<&[StateAddress]> = states.chunks(CHUNK_STATES).collect();
         let config = self.search;
         let shards = &self.shards;
         let next = AtomicUsize::new(0);
         // Each worker takes the next free chunk until none is left.
-        let work = |space: &mut Space| {
+        let work = |space: &mut StateSpace| {
             let mut expanded = Vec::new();
             while !config.is_cancelled() {
                 let chunk = next.fetch_add(1, Ordering::Relaxed);
                 let Some(states) = chunks.get(chunk) else { break };
-                expanded.push((chunk, expand_piece(space, shards, states, &config.goal)));
+                expanded.push((chunk, expand_chunk(space, shards, states, &config.goal)));
             }
             expanded
         };
-        if ALONE || self.workers.len() == 1 {
+        if IS_SINGLE_THREADED || self.workers.len() == 1 {
             return work(&mut self.workers[0]).into_iter().map(|(_, batch)| batch).collect();
         }
 
-        let mut batches: Vec<(usize, Harvest)> = std::thread::scope(|scope| {
+        let mut batches: Vec<(usize, SuccessorBatch)> = std::thread::scope(|scope| {
             let work = &work;
             let workers: Vec<_> =
                 self.workers.iter_mut().map(|space| scope.spawn(move || work(space))).collect();
-            workers.into_iter().flat_map(joined).collect()
+            workers.into_iter().flat_map(join_thread).collect()
         });
 
         crate::collections::sort_by_key(&mut batches, |(chunk, _)| *chunk);
@@ -368,17 +369,17 @@ impl<'a> Level<'a> {
     }
 
     /// Inserts successors into the visited set. Each thread fills its own shards.
-    fn gather(&mut self, batches: &[Harvest]) {
+    fn insert_successors(&mut self, batches: &[SuccessorBatch]) {
         self.progress.steps += batches.iter().map(|batch| batch.steps).sum::<u64>();
         let threads = self.workers.len();
-        if ALONE || threads == 1 {
+        if IS_SINGLE_THREADED || threads == 1 {
             let new =
                 self.shards.iter_mut().enumerate().map(|(number, shard)| fill_shard(number, shard, batches));
             self.progress.states += new.sum::<u64>();
             return;
         }
 
-        let mut numbered: Vec<(usize, &mut Shard)> = self.shards.iter_mut().enumerate().collect();
+        let mut numbered: Vec<(usize, &mut VisitedShard)> = self.shards.iter_mut().enumerate().collect();
         let share = SHARDS.div_ceil(threads);
         self.progress.states += std::thread::scope(|scope| {
             let workers: Vec<_> = numbered
@@ -392,12 +393,12 @@ impl<'a> Level<'a> {
                     })
                 })
                 .collect();
-            workers.into_iter().map(joined).sum::<u64>()
+            workers.into_iter().map(join_thread).sum::<u64>()
         });
     }
 
     /// Returns the states that were added after `ends`, which holds an earlier last offset of each shard.
-    fn newer_than(&self, ends: &[Option<u32>]) -> Vec<Place> {
+    fn newer_than(&self, ends: &[Option<u32>]) -> Vec<StateAddress> {
         let mut newer = Vec::new();
         for (number, (shard, end)) in self.shards.iter().zip(ends).enumerate() {
             let mut next = match end {
@@ -405,7 +406,7 @@ impl<'a> Level<'a> {
                 None => shard.first(),
             };
             while let Some(at) = next {
-                newer.push(Place { shard: number as u8, at });
+                newer.push(StateAddress { shard: number as u8, at });
                 next = shard.after(at);
             }
         }
@@ -414,42 +415,42 @@ impl<'a> Level<'a> {
 
     /// Returns the steps from the start to the state `last`, whose parent is `from`. Stored states may have
     /// permuted server ids, but the steps use the ids of the start state throughout.
-    fn way_to(&mut self, from: Place, last: &[u32]) -> Vec<Gesture> {
+    fn reconstruct_run(&mut self, from: StateAddress, last: &[u32]) -> Vec<SearchStep> {
         // Follow the parents back to the start.
         let mut path = vec![last.to_vec()];
         let mut place = from;
         while place != NO_PARENT {
             let shard = &self.shards[usize::from(place.shard)];
             path.push(shard.row(place.at).to_vec());
-            place = shard.from(place.at);
+            place = shard.parent(place.at);
         }
         path.reverse();
 
         // Walk forward again, and find the step that leads to each stored state.
         let space = &mut self.workers[0];
         let goal = &self.search.goal;
-        let mut row = space.row(&self.search.from);
-        space.remember(&mut row, goal);
+        let mut row = space.encode(&self.search.from);
+        space.update_goal_memory(&mut row, goal);
         let mut moves = Vec::new();
         let mut after = Vec::new();
         let mut run = Vec::new();
         for next in &path[1..] {
-            space.know(next);
-            space.moves(&row, &mut moves);
+            space.cache_parts(next);
+            space.list_enabled_steps(&row, &mut moves);
             let step = moves.iter().copied().find(|&step| {
-                let possible = space.make(&row, step, &mut after);
-                space.remember(&mut after, goal);
-                space.told(&mut after);
+                let possible = space.apply_step(&row, step, &mut after);
+                space.update_goal_memory(&mut after, goal);
+                space.take_violations(&mut after);
                 let mut canonical = after.clone();
-                space.canonical(&mut canonical);
+                space.canonicalize(&mut canonical);
                 possible && canonical == *next
             });
             let Some(step) = step else { break };
 
-            run.push(space.gesture(&row, step));
-            space.make(&row, step, &mut after);
-            space.remember(&mut after, goal);
-            space.told(&mut after);
+            run.push(space.decode_step(&row, step));
+            space.apply_step(&row, step, &mut after);
+            space.update_goal_memory(&mut after, goal);
+            space.take_violations(&mut after);
             std::mem::swap(&mut row, &mut after);
         }
 
@@ -459,11 +460,11 @@ impl<'a> Level<'a> {
 }
 
 /// Inserts the successors that belong to the shard with this number, and returns how many were new.
-fn fill_shard(number: usize, shard: &mut Shard, batches: &[Harvest]) -> u64 {
+fn fill_shard(number: usize, shard: &mut VisitedShard, batches: &[SuccessorBatch]) -> u64 {
     let mut new = 0;
     for batch in batches {
         let mut rows = batch.rows[number].as_slice();
-        for &(hash, parent, length) in &batch.heads[number] {
+        for &(hash, parent, length) in &batch.headers[number] {
             let (row, rest) = rows.split_at(length as usize);
             rows = rest;
             new += u64::from(shard.add(hash, row, parent).is_some());
@@ -473,50 +474,55 @@ fn fill_shard(number: usize, shard: &mut Shard, batches: &[Harvest]) -> u64 {
 }
 
 /// Joins a worker thread, and propagates its panic.
-fn joined<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
+fn join_thread<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
     thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 /// Computes the successors of `states` that are not in `shards`, and checks the goal in each.
-fn expand_piece(space: &mut Space, shards: &[Shard; SHARDS], states: &[Place], goal: &Goal) -> Harvest {
-    let mut batch = Harvest::default();
+fn expand_chunk(
+    space: &mut StateSpace,
+    shards: &[VisitedShard; SHARDS],
+    states: &[StateAddress],
+    goal: &Goal,
+) -> SuccessorBatch {
+    let mut batch = SuccessorBatch::default();
     // These buffers are reused for each state.
     let mut row: Vec<u32> = Vec::new();
-    let mut moves: Vec<Move> = Vec::new();
+    let mut moves: Vec<CompactStep> = Vec::new();
     let mut after: Vec<u32> = Vec::new();
     // The successors of one state: their hashes and lengths, and their rows, concatenated.
     let mut hashes: Vec<(u64, usize)> = Vec::new();
     let mut rows: Vec<u32> = Vec::new();
-    let mut candidates: Vec<Option<(&Shard, u32)>> = Vec::new();
+    let mut candidates: Vec<Option<(&VisitedShard, u32)>> = Vec::new();
     let mut known: Vec<Option<&[u32]>> = Vec::new();
 
     for &place in states {
         row.clear();
         row.extend_from_slice(shards[usize::from(place.shard)].row(place.at));
-        space.know(&row);
-        space.moves(&row, &mut moves);
+        space.cache_parts(&row);
+        space.list_enabled_steps(&row, &mut moves);
 
         hashes.clear();
         rows.clear();
         for &step in &moves {
-            if !space.make(&row, step, &mut after) {
+            if !space.apply_step(&row, step, &mut after) {
                 continue;
             }
             batch.steps += 1;
-            space.remember(&mut after, goal);
-            let violated = space.told(&mut after);
+            space.update_goal_memory(&mut after, goal);
+            let violated = space.take_violations(&mut after);
             // Many steps change nothing, such as a heartbeat to a follower that is up to date.
             if violated.is_empty() && after.iter().eq(&row) {
                 continue;
             }
 
-            space.canonical(&mut after);
+            space.canonicalize(&mut after);
             for property in violated {
-                if batch.told.iter().all(|(known, ..)| *known != property) {
-                    batch.told.push((property, place, after.clone()));
+                if batch.violations.iter().all(|(known, ..)| *known != property) {
+                    batch.violations.push((property, place, after.clone()));
                 }
             }
-            hashes.push((space.print(&after), after.len()));
+            hashes.push((space.hash_row(&after), after.len()));
             rows.extend_from_slice(&after);
         }
 
@@ -525,7 +531,7 @@ fn expand_piece(space: &mut Space, shards: &[Shard; SHARDS], states: &[Place], g
         candidates.clear();
         candidates.extend(hashes.iter().map(|&(hash, _)| {
             let shard = &shards[shard_of(hash)];
-            Some((shard, shard.likely(hash)?))
+            Some((shard, shard.find_by_hash(hash)?))
         }));
         known.clear();
         known.extend(candidates.iter().map(|candidate| candidate.map(|(shard, at)| shard.row(at))));
@@ -539,10 +545,10 @@ fn expand_piece(space: &mut Space, shards: &[Shard; SHARDS], states: &[Place], g
                 continue;
             }
 
-            if batch.goal.is_none() && space.holds(after, goal) {
+            if batch.goal.is_none() && space.goal_holds(after, goal) {
                 batch.goal = Some((place, after.to_vec()));
             }
-            batch.heads[shard].push((hash, place, length as u32));
+            batch.headers[shard].push((hash, place, length as u32));
             batch.rows[shard].extend_from_slice(after);
         }
     }

@@ -1,17 +1,17 @@
 //! The search's internal form of a step, which is small and cheap to copy.
 
-/// A [`Gesture`](crate::Gesture) that refers to servers and messages by their positions in the encoded state.
+/// A [`SearchStep`](crate::SearchStep) that refers to servers and messages by their positions in the encoded state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Move {
+pub(super) enum CompactStep {
     Timeout(u8),
     Request(u8),
     Restart(u8),
-    Rpc(u8, u8, Load),
-    HoldRequest(u8, u8, Load),
-    HoldReply(u8, u8, Load),
+    Rpc(u8, u8, RequestPayload),
+    HoldRequest(u8, u8, RequestPayload),
+    HoldReply(u8, u8, RequestPayload),
     Release(u8),
-    Mislead(u8, u8, u32),
-    Beat(u8),
+    SetNextIndex(u8, u8, u32),
+    HeartbeatTimeout(u8),
     Send(u8, u8),
     Deliver(u8),
     Drop(u8),
@@ -19,7 +19,7 @@ pub(super) enum Move {
 
 /// Whether a request carries log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Load {
+pub(super) enum RequestPayload {
     /// All entries from nextIndex, or a candidate's RequestVote.
     All,
     /// An empty heartbeat, although the follower lacks entries.

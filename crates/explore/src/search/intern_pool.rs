@@ -11,9 +11,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 /// A hasher that, unlike those of the standard library, does not depend on the width of `usize`. Hashes
 /// decide the order in which states are visited, so a search finds the same run natively and in the browser.
 #[derive(Default)]
-struct Print(Digest);
+struct PortableHasher(Digest);
 
-impl Hasher for Print {
+impl Hasher for PortableHasher {
     fn finish(&self) -> u64 {
         self.0.0
     }
@@ -40,37 +40,37 @@ impl Hasher for Print {
 }
 
 /// Returns a hash of `item` that is the same on every platform.
-pub(super) fn print_of(item: &impl Hash) -> u64 {
-    let mut hash = Print::default();
+pub(super) fn portable_hash(item: &impl Hash) -> u64 {
+    let mut hash = PortableHasher::default();
     item.hash(&mut hash);
     hash.finish()
 }
 
 /// The interned values of one type, shared by all worker threads.
 #[derive(Debug)]
-pub(super) struct Pool<T> {
-    kept: Mutex<Kept<T>>,
+pub(super) struct InternPool<T> {
+    table: Mutex<InternTable<T>>,
 }
 
 #[derive(Debug)]
-struct Kept<T> {
+struct InternTable<T> {
     /// The ids, looked up by hash. Values with equal hashes are compared in full.
     numbers: HashTable<u32>,
     items: Vec<(Arc<T>, u64)>,
 }
 
-impl<T> Default for Pool<T> {
-    fn default() -> Pool<T> {
-        Pool { kept: Mutex::new(Kept { numbers: HashTable::new(), items: Vec::new() }) }
+impl<T> Default for InternPool<T> {
+    fn default() -> InternPool<T> {
+        InternPool { table: Mutex::new(InternTable { numbers: HashTable::new(), items: Vec::new() }) }
     }
 }
 
-impl<T: Eq + Hash> Pool<T> {
+impl<T: Eq + Hash> InternPool<T> {
     /// Returns the id of `item`, and adds the item if it is new.
-    pub(super) fn number(&self, item: T) -> u32 {
-        let hash = print_of(&item);
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        let Kept { numbers, items } = &mut *kept;
+    pub(super) fn intern(&self, item: T) -> u32 {
+        let hash = portable_hash(&item);
+        let mut kept = self.table.lock().unwrap_or_else(PoisonError::into_inner);
+        let InternTable { numbers, items } = &mut *kept;
 
         let same = |&number: &u32| {
             let (kept, other) = &items[number as usize];
@@ -87,30 +87,30 @@ impl<T: Eq + Hash> Pool<T> {
     }
 
     pub(super) fn len(&self) -> usize {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).items.len()
+        self.table.lock().unwrap_or_else(PoisonError::into_inner).items.len()
     }
 }
 
 /// One worker's copy of a pool's contents, which it can read without locking.
 #[derive(Debug)]
-pub(super) struct Known<T> {
+pub(super) struct PoolCache<T> {
     items: Vec<(Arc<T>, u64)>,
 }
 
-impl<T> Default for Known<T> {
-    fn default() -> Known<T> {
-        Known { items: Vec::new() }
+impl<T> Default for PoolCache<T> {
+    fn default() -> PoolCache<T> {
+        PoolCache { items: Vec::new() }
     }
 }
 
-impl<T> Known<T> {
+impl<T> PoolCache<T> {
     /// Copies the pool's new values if the id `number` is not cached yet, and calls `new` on each.
-    pub(super) fn learn(&mut self, pool: &Pool<T>, number: u32, mut new: impl FnMut(&T)) {
+    pub(super) fn catch_up(&mut self, pool: &InternPool<T>, number: u32, mut new: impl FnMut(&T)) {
         if (number as usize) < self.items.len() {
             return;
         }
 
-        let kept = pool.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let kept = pool.table.lock().unwrap_or_else(PoisonError::into_inner);
         for item in &kept.items[self.items.len()..] {
             new(&item.0);
             self.items.push((Arc::clone(&item.0), item.1));
@@ -125,7 +125,7 @@ impl<T> Known<T> {
 
     /// Returns the hash of the value with this id.
     #[inline]
-    pub(super) fn print(&self, number: u32) -> u64 {
+    pub(super) fn hash_of(&self, number: u32) -> u64 {
         self.items[number as usize].1
     }
 }

@@ -1,10 +1,10 @@
 //! The model that the search explores: servers, messages in flight, and the history needed to check safety.
 
-use super::model_server::Local;
-use super::safety_history::Past;
-use super::step::Grain;
-use crate::check::Checker;
-use crate::raft::{Configuration, Durable, Index, Message, Node, Options, Rules, ServerId, Unobserved};
+use super::model_server::ModelServer;
+use super::safety_history::SafetyHistory;
+use super::step::Granularity;
+use crate::check::PropertyChecker;
+use crate::raft::{Configuration, DurableState, Index, Message, Node, Options, Rules, ServerId, Unobserved};
 use crate::sim::World;
 
 /// More entries than any searched log has, so that one AppendEntries carries them all.
@@ -12,7 +12,7 @@ const UNLIMITED_ENTRIES: u32 = 100_000;
 
 /// The limits that keep the state space finite, and the optional kinds of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bounds {
+pub struct SearchBounds {
     /// The highest term.
     pub term_max: u64,
     /// The longest log.
@@ -23,7 +23,7 @@ pub struct Bounds {
     /// that the requester has left does not count, since it would be ignored on arrival.
     pub messages_max: u8,
     /// Whether a step can drop a message. Otherwise a message can stay in flight for ever, which is
-    /// equivalent except that it counts towards `messages_max`. Applies only to [`Grain::Message`].
+    /// equivalent except that it counts towards `messages_max`. Applies only to [`Granularity::Message`].
     pub drops: bool,
     /// Whether a leader may send an empty heartbeat to a follower that lacks entries. Any other AppendEntries
     /// carries all entries from nextIndex.
@@ -33,16 +33,16 @@ pub struct Bounds {
     pub misled_max: u8,
 }
 
-impl Bounds {
+impl SearchBounds {
     /// Returns the default bounds for a granularity.
     #[must_use]
-    pub fn of(grain: Grain) -> Bounds {
+    pub fn of(grain: Granularity) -> SearchBounds {
         let messages_max = match grain {
-            Grain::Gesture => 1,
-            Grain::Message => 8,
+            Granularity::Gesture => 1,
+            Granularity::Message => 8,
         };
 
-        Bounds {
+        SearchBounds {
             term_max: 4,
             log_max: 3,
             restarts_max: 2,
@@ -56,13 +56,13 @@ impl Bounds {
 
 /// A state of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Model {
+pub struct ModelState {
     /// The servers, S1 first.
-    pub servers: Vec<Local>,
+    pub servers: Vec<ModelServer>,
     /// The messages in flight.
     pub messages: Vec<Message>,
     /// The earlier leaders, commits and violations.
-    pub past: Past,
+    pub past: SafetyHistory,
 }
 
 /// Returns the model's protocol options: no no-op entry, nextIndex goes back by one, and all entries fit in
@@ -72,27 +72,31 @@ pub fn options() -> Options {
     Options { max_entries: UNLIMITED_ENTRIES, ..Options::default() }
 }
 
-impl Model {
+impl ModelState {
     /// Returns the initial state of a new cluster.
     #[must_use]
-    pub fn new(servers: u8) -> Model {
-        let disk = Durable::new(Configuration::of_first(servers));
+    pub fn new(servers: u8) -> ModelState {
+        let disk = DurableState::new(Configuration::of_first(servers));
         let nodes = ServerId::first(servers)
             .map(|id| Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved));
-        Model { servers: nodes.map(Local::new).collect(), messages: Vec::new(), past: Past::default() }
+        ModelState {
+            servers: nodes.map(ModelServer::new).collect(),
+            messages: Vec::new(),
+            past: SafetyHistory::default(),
+        }
     }
 
-    /// Converts a simulated world, which must be at rest ([`at_rest`](crate::at_rest)). The history comes from
+    /// Converts a simulated world, which must be at rest ([`bring_to_rest`](crate::bring_to_rest)). The history comes from
     /// `checker`.
     #[must_use]
-    pub fn of(world: &World, checker: &Checker) -> Model {
+    pub fn of(world: &World, checker: &PropertyChecker) -> ModelState {
         let servers = world.servers().iter().map(|server| {
             let mut node = server.node.clone();
             node.set_options(options());
-            Local { retired: server.retired, ..Local::with_disk(node, server.up, &server.disk) }
+            ModelServer { retired: server.retired, ..ModelServer::with_disk(node, server.up, &server.disk) }
         });
 
-        let mut past = Past::default();
+        let mut past = SafetyHistory::default();
         for (term, first) in checker.leaders() {
             past.leaders.insert(term, vec![first]);
         }
@@ -109,7 +113,7 @@ impl Model {
             checker.violations().iter().map(|violation| violation.property),
         );
 
-        Model { servers: servers.collect(), messages: Vec::new(), past }
+        ModelState { servers: servers.collect(), messages: Vec::new(), past }
     }
 
     /// Returns whether the servers are interchangeable: every configuration contains all of them, and none
@@ -141,13 +145,13 @@ mod tests {
             // S3 was removed, and added again.
             (vec![two, three], false),
         ] {
-            let mut disk = Durable::new(three);
+            let mut disk = DurableState::new(three);
             for change in changes {
                 disk.log.push(Entry { term: Term(1), payload: Payload::Configuration(change) });
             }
             let server = |id| Node::new(id, options(), &disk, Rules::ALL_ON, &mut Unobserved);
-            let servers = ServerId::first(3).map(|id| Local::new(server(id))).collect();
-            let model = Model { servers, ..Model::new(3) };
+            let servers = ServerId::first(3).map(|id| ModelServer::new(server(id))).collect();
+            let model = ModelState { servers, ..ModelState::new(3) };
             assert_eq!(model.is_symmetric(), symmetric, "{:?}", disk.log);
         }
     }

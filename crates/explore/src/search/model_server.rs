@@ -1,20 +1,20 @@
 //! One server of the searched model: a Raft node and its disk.
 
-use crate::kv::{Command, Op};
+use crate::kv::{KvCommand, Op};
 use crate::raft::{
-    Durable, Effect, HardState, Index, Input, Message, Node, Payload, Role, Rule, Rules, ServerId, Term,
-    Timer, Token, Unobserved, Write,
+    DiskWrite, DurableState, Effect, HardState, Index, Input, Message, Node, Payload, Role, Rule, Rules,
+    ServerId, Term, Timer, Unobserved, WriteToken,
 };
 use crate::sim::Disk;
 
 /// The rules about disk writes. The timing of a write matters only if one of them is off; otherwise the model
 /// completes writes at once.
-const OF_THE_DISK: [Rule; 3] =
+const DISK_RULES: [Rule; 3] =
     [Rule::ReplyAfterFsync, Rule::LeaderCountsSelfWhenDurable, Rule::TermAndVoteTogether];
 
 /// A server in the searched model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Local {
+pub struct ModelServer {
     /// The Raft node, in canonical form ([`Node::canonical`]).
     pub node: Node,
     /// Whether the server is running.
@@ -22,38 +22,38 @@ pub struct Local {
     /// Whether the server has lost its disk, and so can never restart.
     pub retired: bool,
     /// The state of the disk, if it differs from the server's memory.
-    pub dirty: Option<Box<Dirty>>,
+    pub dirty: Option<Box<UnsyncedDisk>>,
 }
 
 /// A disk that lags behind its server's memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Dirty {
+pub struct UnsyncedDisk {
     /// The state that would survive a crash.
-    pub durable: Durable,
+    pub durable: DurableState,
     /// The pending writes, for which nothing has waited yet.
-    pub writes: Vec<Write>,
+    pub writes: Vec<DiskWrite>,
 }
 
-impl Local {
+impl ModelServer {
     /// Returns a running server without pending writes.
     #[must_use]
-    pub fn new(node: Node) -> Local {
-        Local { node: node.canonical(), up: true, retired: false, dirty: None }
+    pub fn new(node: Node) -> ModelServer {
+        ModelServer { node: node.canonical(), up: true, retired: false, dirty: None }
     }
 
     /// Converts a server of the simulator, including its pending writes.
     #[must_use]
-    pub fn with_disk(node: Node, up: bool, disk: &Disk) -> Local {
-        let writes: Vec<Write> = disk.queue.iter().map(|pending| pending.write.clone()).collect();
-        let dirty = Dirty { durable: disk.durable.clone(), writes };
+    pub fn with_disk(node: Node, up: bool, disk: &Disk) -> ModelServer {
+        let writes: Vec<DiskWrite> = disk.queue.iter().map(|pending| pending.write.clone()).collect();
+        let dirty = UnsyncedDisk { durable: disk.durable.clone(), writes };
         // Keep a torn write, since the server detects it only when it restarts.
         let behind = !dirty.writes.is_empty() || dirty.durable.torn.is_some();
         let dirty = behind.then(|| Box::new(dirty));
-        Local { up, dirty, ..Local::new(node) }.renumbered()
+        ModelServer { up, dirty, ..ModelServer::new(node) }.renumbered()
     }
 
     /// Renumbers the pending writes from 1, so that equivalent states compare equal.
-    fn renumbered(mut self) -> Local {
+    fn renumbered(mut self) -> ModelServer {
         if let Some(dirty) = &mut self.dirty {
             let by = self.node.renumber_writes();
             dirty.writes.iter_mut().for_each(|write| write.token.0 = write.token.0.saturating_sub(by));
@@ -67,17 +67,17 @@ impl Local {
     /// counts its own copy and its own vote only when they are on disk. If all disk rules are on, every write
     /// completes at once, since the difference cannot be observed.
     #[must_use]
-    pub fn step(&self, input: Input, rules: Rules) -> (Local, Vec<Message>) {
+    pub fn step(&self, input: Input, rules: Rules) -> (ModelServer, Vec<Message>) {
         let disk_matters = disk_matters(rules);
         let mut after = self.clone();
         let mut dirty = after.dirty.take().map(|dirty| *dirty);
         if disk_matters && dirty.is_none() {
-            dirty = Some(Dirty { durable: self.durable(), writes: Vec::new() });
+            dirty = Some(UnsyncedDisk { durable: self.durable(), writes: Vec::new() });
         }
 
         let mut sent = Vec::new();
         let mut effects = Vec::new();
-        let mut awaited = Token(0);
+        let mut awaited = WriteToken(0);
         after.node.step(input, rules, &mut Unobserved, &mut effects);
         loop {
             let mut writes =
@@ -93,7 +93,7 @@ impl Local {
                 }
             }
 
-            let all = !disk_matters || counts_itself(&after.node, rules);
+            let all = !disk_matters || waits_for_own_disk(&after.node, rules);
             let done = writes.iter().take_while(|write| all || write.token <= awaited).count();
             let pending = writes.split_off(done);
             for write in writes {
@@ -122,11 +122,11 @@ impl Local {
     }
 
     /// Returns the state that would survive a crash.
-    fn durable(&self) -> Durable {
+    fn durable(&self) -> DurableState {
         let node = &self.node;
         match &self.dirty {
             Some(dirty) => dirty.durable.clone(),
-            None => Durable {
+            None => DurableState {
                 hard: HardState { term: node.term(), voted_for: node.voted_for() },
                 log: node.log().clone(),
                 snapshot: node.snapshot().cloned(),
@@ -143,48 +143,48 @@ impl Local {
 
     /// Returns the server after a crash and a restart from its disk. A server without a disk is unchanged.
     #[must_use]
-    pub fn restart(&self, rules: Rules) -> Local {
+    pub fn restart(&self, rules: Rules) -> ModelServer {
         if self.retired {
             return self.clone();
         }
         let node = Node::new(self.node.id(), *self.node.options(), &self.durable(), rules, &mut Unobserved);
-        Local::new(node)
+        ModelServer::new(node)
     }
 
     /// Fires the election timer.
     #[must_use]
-    pub fn time_out(&self, rules: Rules) -> (Local, Vec<Message>) {
+    pub fn time_out(&self, rules: Rules) -> (ModelServer, Vec<Message>) {
         self.step(Input::Fired(Timer::Election), rules)
     }
 
     /// Fires the heartbeat timer.
     #[must_use]
-    pub fn beat(&self, rules: Rules) -> (Local, Vec<Message>) {
+    pub fn on_heartbeat_timeout(&self, rules: Rules) -> (ModelServer, Vec<Message>) {
         self.step(Input::Fired(Timer::Heartbeat), rules)
     }
 
     /// Proposes a client command. `which` counts the leaders of the current term, from 0.
     #[must_use]
-    pub fn request(&self, which: u8, rules: Rules) -> (Local, Vec<Message>) {
+    pub fn request(&self, which: u8, rules: Rules) -> (ModelServer, Vec<Message>) {
         let op = command(self.node.term(), self.node.log().last_index().next(), which);
-        let bytes = Command { client: 0, serial: 0, session: false, op }.encode();
+        let bytes = KvCommand { client: 0, serial: 0, session: false, op }.encode();
         self.step(Input::Proposed(vec![Payload::Command(bytes)]), rules)
     }
 
     /// Delivers a message to the server.
     #[must_use]
-    pub fn receive(&self, message: Message, rules: Rules) -> (Local, Vec<Message>) {
+    pub fn receive(&self, message: Message, rules: Rules) -> (ModelServer, Vec<Message>) {
         self.step(Input::Received(message), rules)
     }
 
     /// Returns a copy with all server ids mapped by `names`, as [`Node::renamed`] does.
     #[must_use]
-    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Local {
+    pub fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> ModelServer {
         let dirty = self.dirty.as_ref().map(|dirty| {
             let writes = dirty.writes.iter().map(|write| write.renamed(names)).collect();
-            Box::new(Dirty { durable: dirty.durable.renamed(names), writes })
+            Box::new(UnsyncedDisk { durable: dirty.durable.renamed(names), writes })
         });
-        Local { node: self.node.renamed(names), up: self.up, retired: self.retired, dirty }
+        ModelServer { node: self.node.renamed(names), up: self.up, retired: self.retired, dirty }
     }
 }
 
@@ -201,11 +201,11 @@ pub(super) fn command(term: Term, index: Index, which: u8) -> Op {
 
 /// Returns whether the timing of disk writes is observable under these rules.
 pub(super) fn disk_matters(rules: Rules) -> bool {
-    OF_THE_DISK.iter().any(|&rule| !rules.is_on(rule))
+    DISK_RULES.iter().any(|&rule| !rules.is_on(rule))
 }
 
 /// Whether a server waits for its own disk before it counts its own copy or its own vote.
-pub(super) fn counts_itself(node: &Node, rules: Rules) -> bool {
+pub(super) fn waits_for_own_disk(node: &Node, rules: Rules) -> bool {
     let counts = matches!(node.role(), Role::Leader(_) | Role::Candidate { .. });
     counts && rules.is_on(Rule::LeaderCountsSelfWhenDurable)
 }

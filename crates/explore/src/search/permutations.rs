@@ -1,14 +1,14 @@
 //! Helpers for symmetry reduction: the permutations of server ids, and a hash that they leave unchanged.
 
-use super::intern_pool::print_of;
-use super::model_server::Local;
+use super::intern_pool::portable_hash;
+use super::model_server::ModelServer;
 use crate::raft::Role;
 
 /// The largest cluster for which symmetry reduction is used. Six servers already have 720 permutations.
-pub(super) const RENAMED_MAX: usize = 5;
+pub(super) const SYMMETRY_SERVERS_MAX: usize = 5;
 
 /// Hashes the parts of a server's state that do not change when server ids are permuted.
-pub(super) fn nameless(local: &Local) -> u64 {
+pub(super) fn hash_without_ids(local: &ModelServer) -> u64 {
     let node = &local.node;
     let voted = node.voted_for().map(|id| id == node.id());
     let role = match node.role() {
@@ -21,7 +21,7 @@ pub(super) fn nameless(local: &Local) -> u64 {
     let peers = node.leadership().into_iter().flat_map(|leading| &leading.progress);
     let progress = crate::collections::by_key(peers.map(|peer| (peer.next, peer.matched)), |far| *far);
     let whole = (local.up, node.term(), node.commit(), node.log(), voted, role, progress);
-    print_of(&whole)
+    portable_hash(&whole)
 }
 
 /// Returns all permutations of `0..servers`.

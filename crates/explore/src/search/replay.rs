@@ -1,24 +1,24 @@
 //! Replays the steps of a search in the simulator's manual mode, where they lead to the same states.
 
 use super::model;
-use super::model_server::{command, counts_itself, disk_matters};
-use super::step::{Ask, Gesture, Grain};
+use super::model_server::{command, disk_matters, waits_for_own_disk};
+use super::step::{Granularity, RpcKind, SearchStep};
 use crate::i18n::say;
-use crate::raft::{Body, Message, Rules, ServerId, Timer, TimerRange};
-use crate::sim::{Action, Content, Endpoint, Options, PacketName, Refusal, Server, Setup};
+use crate::raft::{Message, MessageBody, Rules, ServerId, Timer, TimerRange};
+use crate::sim::{Action, ActionRefusal, Endpoint, PacketContent, PacketName, Server, Setup, SimOptions};
 use crate::timeline::{RecordingError, Run};
 
 /// Returns the simulator's options that match the searched model.
-fn options() -> Options {
+fn options() -> SimOptions {
     let options = model::options();
-    Options {
+    SimOptions {
         election: options.election,
         heartbeat_us: options.heartbeat_us,
         noop: options.noop,
         backtracking: options.backtracking,
         max_entries: options.max_entries,
         fsync: TimerRange { min_us: 0, max_us: 0 },
-        ..Options::default()
+        ..SimOptions::default()
     }
 }
 
@@ -26,7 +26,7 @@ fn options() -> Options {
 ///
 /// # Errors
 /// When `servers` is not a valid cluster size.
-pub fn fresh(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
+pub fn new_manual_run(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
     let setup = Setup { rules_off: rules, options: options(), ..Setup::new(servers, 1) };
     let mut run = Run::new(&setup)?;
     // A new run never refuses this action.
@@ -39,13 +39,13 @@ pub fn fresh(servers: u8, rules: Rules) -> Result<Run, RecordingError> {
 ///
 /// # Errors
 /// If the run is restricted to the paper's features, or its servers run other code than ours.
-pub fn at_rest(run: &Run) -> Result<Run, String> {
+pub fn bring_to_rest(run: &Run) -> Result<Run, String> {
     run.world().check_own_code()?;
     if run.world().options().paper {
         return Err(say!("goal-not-from-paper").into());
     }
 
-    let mut replayer = Hand { run: run.clone(), held: Vec::new(), grain: Grain::Gesture };
+    let mut replayer = StepReplayer { run: run.clone(), held: Vec::new(), grain: Granularity::Gesture };
     // An action that would change nothing is refused, so refusals are ignored here.
     let _ = replayer.run.act(Action::Manual { on: true });
     while replayer.run.step().is_some() {}
@@ -66,24 +66,24 @@ pub fn at_rest(run: &Run) -> Result<Run, String> {
         let _ = replayer.run.act(Action::SetLink { from: Some(from), to: Some(to), link: plain });
     }
 
-    let _ = replayer.clear();
+    let _ = replayer.drop_unheld_messages();
     Ok(replayer.run)
 }
 
-/// Replays steps on a run at rest ([`fresh`], [`at_rest`]), and calls `then` after each.
+/// Replays steps on a run at rest ([`new_manual_run`], [`bring_to_rest`]), and calls `then` after each.
 ///
 /// # Errors
 /// If a step is not possible, which means that no search from this run has found it.
 pub fn replay(
     run: Run,
-    grain: Grain,
-    gestures: &[Gesture],
+    grain: Granularity,
+    gestures: &[SearchStep],
     mut then: impl FnMut(&Run),
-) -> Result<Run, ReplayError> {
-    let mut replayer = Hand { run, held: Vec::new(), grain };
+) -> Result<Run, StepReplayError> {
+    let mut replayer = StepReplayer { run, held: Vec::new(), grain };
     for gesture in gestures {
-        replayer.make(gesture)?;
-        replayer.clear()?;
+        replayer.replay_step(gesture)?;
+        replayer.drop_unheld_messages()?;
         then(&replayer.run);
     }
     Ok(replayer.run)
@@ -91,38 +91,38 @@ pub fn replay(
 
 /// Why a step of a search could not be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ReplayError {
+pub enum StepReplayError {
     /// The world refused an action.
-    Refused(Refusal),
+    Refused(ActionRefusal),
     /// A message that the step needs is not in flight.
     NothingThere,
 }
 
-impl std::fmt::Display for ReplayError {
+impl std::fmt::Display for StepReplayError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            ReplayError::Refused(why) => why.fmt(f),
-            ReplayError::NothingThere => say!("goal-no-such-message").fmt(f),
+            StepReplayError::Refused(why) => why.fmt(f),
+            StepReplayError::NothingThere => say!("goal-no-such-message").fmt(f),
         }
     }
 }
 
 /// Translates the steps of a search into actions on a run, and tracks the held messages.
-struct Hand {
+struct StepReplayer {
     run: Run,
     held: Vec<PacketName>,
-    grain: Grain,
+    grain: Granularity,
 }
 
-impl Hand {
-    fn act(&mut self, action: Action) -> Result<(), ReplayError> {
-        self.run.act(action).map_err(ReplayError::Refused)?;
-        self.settle()
+impl StepReplayer {
+    fn act(&mut self, action: Action) -> Result<(), StepReplayError> {
+        self.run.act(action).map_err(StepReplayError::Refused)?;
+        self.finish_writes()
     }
 
-    /// Completes exactly the disk writes that the model completes ([`crate::Local::step`]). Other servers with
+    /// Completes exactly the disk writes that the model completes ([`crate::ModelServer::step`]). Other servers with
     /// pending writes are paused meanwhile, which stops their disks.
-    fn settle(&mut self) -> Result<(), ReplayError> {
+    fn finish_writes(&mut self) -> Result<(), StepReplayError> {
         loop {
             let rules = self.run.world().rules();
             let servers = self.run.world().servers();
@@ -133,70 +133,73 @@ impl Hand {
             let writes = |server: &&Server| server.is_active() && !server.disk.queue.is_empty();
             let before: Vec<ServerId> = servers[..next].iter().filter(writes).map(|s| s.node.id()).collect();
             for &server in &before {
-                self.run.act(Action::Pause { server }).map_err(ReplayError::Refused)?;
+                self.run.act(Action::Pause { server }).map_err(StepReplayError::Refused)?;
             }
             self.run.step();
             for &server in &before {
-                self.run.act(Action::Resume { server }).map_err(ReplayError::Refused)?;
+                self.run.act(Action::Resume { server }).map_err(StepReplayError::Refused)?;
             }
         }
     }
 
-    fn make(&mut self, gesture: &Gesture) -> Result<(), ReplayError> {
+    fn replay_step(&mut self, gesture: &SearchStep) -> Result<(), StepReplayError> {
         match gesture {
-            Gesture::Timeout(server) => self.act(Action::Fire { server: *server, timer: Timer::Election }),
-            Gesture::Beat(server) => self.act(Action::Fire { server: *server, timer: Timer::Heartbeat }),
-            Gesture::Request(server, which) => {
+            SearchStep::Timeout(server) => self.act(Action::Fire { server: *server, timer: Timer::Election }),
+            SearchStep::Beat(server) => self.act(Action::Fire { server: *server, timer: Timer::Heartbeat }),
+            SearchStep::Request(server, which) => {
                 let node = &self.run.world().servers()[server.slot()].node;
                 let op = command(node.term(), node.log().last_index().next(), *which);
                 self.act(Action::Propose { server: *server, op })
             }
-            Gesture::Restart(server) => {
+            SearchStep::Restart(server) => {
                 let server = *server;
                 if self.run.world().server(server).is_some_and(|server| server.up) {
                     self.act(Action::Crash { server })?;
                 }
                 self.act(Action::Restart { server })
             }
-            Gesture::Rpc(ask) => {
+            SearchStep::Rpc(ask) => {
                 let request = self.request(*ask)?;
-                self.deliver_both(request)
+                self.deliver_with_reply(request)
             }
-            Gesture::Send(ask) => self.request(*ask).map(|_| ()),
-            Gesture::HoldRequest(ask) => {
+            SearchStep::Send(ask) => self.request(*ask).map(|_| ()),
+            SearchStep::HoldRequest(ask) => {
                 let request = self.request(*ask)?;
                 self.hold(request)
             }
-            Gesture::HoldReply(ask) => {
+            SearchStep::HoldReply(ask) => {
                 let request = self.request(*ask)?;
                 match self.deliver(request)? {
                     Some(reply) => self.hold(reply),
                     None => Ok(()),
                 }
             }
-            Gesture::Release(message) => {
+            SearchStep::Release(message) => {
                 let held = self.find(message)?;
                 self.held.retain(|&name| name != held);
-                self.deliver_both(held)
+                self.deliver_with_reply(held)
             }
-            Gesture::Mislead(leader, follower, next) => {
+            SearchStep::Mislead(leader, follower, next) => {
                 self.act(Action::Mislead { leader: *leader, follower: *follower, next: *next })
             }
-            Gesture::Deliver(Message { from, to, body: Body::AppendEntries { entries, .. }, .. })
-                if self.grain == Grain::Gesture =>
-            {
+            SearchStep::Deliver(Message {
+                from,
+                to,
+                body: MessageBody::AppendEntries { entries, .. },
+                ..
+            }) if self.grain == Granularity::Gesture => {
                 let usual = self.run.world().options().clone();
-                let smaller = Options { max_entries: entries.len() as u32, ..usual.clone() };
+                let smaller = SimOptions { max_entries: entries.len() as u32, ..usual.clone() };
                 self.act(Action::SetOptions { options: smaller.into() })?;
-                let message = self.request(Ask::all(*from, *to))?;
+                let message = self.request(RpcKind::all(*from, *to))?;
                 self.act(Action::SetOptions { options: usual.into() })?;
                 self.act(Action::Deliver { message })
             }
-            Gesture::Deliver(message) => {
+            SearchStep::Deliver(message) => {
                 let message = self.find(message)?;
                 self.act(Action::Deliver { message })
             }
-            Gesture::Drop(message) => {
+            SearchStep::Drop(message) => {
                 let message = self.find(message)?;
                 self.act(Action::Drop { message })
             }
@@ -204,31 +207,32 @@ impl Hand {
     }
 
     /// Finds a message in flight by its content. If several are equal, returns the oldest.
-    fn find(&self, message: &Message) -> Result<PacketName, ReplayError> {
+    fn find(&self, message: &Message) -> Result<PacketName, StepReplayError> {
         let packets = self.run.world().network().packets();
-        let same = packets.filter(|packet| matches!(&packet.content, Content::Raft(it) if it == message));
+        let same =
+            packets.filter(|packet| matches!(&packet.content, PacketContent::Raft(it) if it == message));
         let names = same.map(|packet| packet.name).filter(|name| self.may_arrive(name));
-        names.min_by_key(|name| (name.sent_us, name.k)).ok_or(ReplayError::NothingThere)
+        names.min_by_key(|name| (name.sent_us, name.k)).ok_or(StepReplayError::NothingThere)
     }
 
     fn may_arrive(&self, name: &PacketName) -> bool {
-        self.grain == Grain::Message || self.held.contains(name)
+        self.grain == Granularity::Message || self.held.contains(name)
     }
 
     /// Sends an RPC, and returns the name of its packet.
-    fn request(&mut self, ask: Ask) -> Result<PacketName, ReplayError> {
-        let Ask { from, to, heartbeat } = ask;
+    fn request(&mut self, ask: RpcKind) -> Result<PacketName, StepReplayError> {
+        let RpcKind { from, to, heartbeat } = ask;
         let events = self.run.world().events();
         self.act(Action::Send { from, to, empty: heartbeat })?;
 
         let new = self.run.events().iter().filter(|event| event.id.0 >= events);
         let mut sent = new.flat_map(|event| event.sent.iter().copied());
         let way = (Endpoint::Server(from), Endpoint::Server(to));
-        sent.find(|name| (name.from, name.to) == way).ok_or(ReplayError::NothingThere)
+        sent.find(|name| (name.from, name.to) == way).ok_or(StepReplayError::NothingThere)
     }
 
     /// Delivers a message, and then its reply if there is one.
-    fn deliver_both(&mut self, message: PacketName) -> Result<(), ReplayError> {
+    fn deliver_with_reply(&mut self, message: PacketName) -> Result<(), StepReplayError> {
         match self.deliver(message)? {
             Some(reply) => self.act(Action::Deliver { message: reply }),
             None => Ok(()),
@@ -236,28 +240,28 @@ impl Hand {
     }
 
     /// Delivers a message, and returns the name of its reply if there is one.
-    fn deliver(&mut self, message: PacketName) -> Result<Option<PacketName>, ReplayError> {
+    fn deliver(&mut self, message: PacketName) -> Result<Option<PacketName>, StepReplayError> {
         let from = self.run.world().events();
         self.act(Action::Deliver { message })?;
 
         let network = self.run.world().network();
         let is_reply = |name: &PacketName| {
             let content = network.packet(*name).map(|packet| &packet.content);
-            matches!(content, Some(Content::Raft(reply)) if !reply.is_request())
+            matches!(content, Some(PacketContent::Raft(reply)) if !reply.is_request())
         };
         let new = self.run.events().iter().filter(|event| event.id.0 >= from);
         let mut sent = new.flat_map(|event| event.sent.iter().copied());
         Ok(sent.find(|name| (name.from, name.to) == (message.to, message.from) && is_reply(name)))
     }
 
-    fn hold(&mut self, message: PacketName) -> Result<(), ReplayError> {
+    fn hold(&mut self, message: PacketName) -> Result<(), StepReplayError> {
         self.held.push(message);
         self.act(Action::Hold { message })
     }
 
     /// Drops the messages that servers sent on their own. Does nothing if each message is a step.
-    fn clear(&mut self) -> Result<(), ReplayError> {
-        if self.grain == Grain::Message {
+    fn drop_unheld_messages(&mut self) -> Result<(), StepReplayError> {
+        if self.grain == Granularity::Message {
             return Ok(());
         }
 
@@ -277,5 +281,5 @@ fn finishes_write(server: &Server, rules: Rules) -> bool {
     }
     let Some(next) = server.disk.queue.front() else { return false };
     let awaited = server.waiting.iter().any(|waiting| waiting.after >= next.write.token);
-    !disk_matters(rules) || counts_itself(&server.node, rules) || awaited
+    !disk_matters(rules) || waits_for_own_disk(&server.node, rules) || awaited
 }

@@ -1,15 +1,15 @@
 //! The history that a searched state carries, because the safety properties of Figure 3 refer to earlier
 //! leaders and commits.
 
-use super::model_server::Local;
+use super::model_server::ModelServer;
 use crate::check::Property;
-use crate::check::goal::Memory;
+use crate::check::goal::GoalMemory;
 use crate::collections::{Map, Set};
 use crate::raft::{Entry, Index, Log, ServerId, Term};
 
 /// The facts about earlier states that are needed to check safety properties and goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Past {
+pub struct SafetyHistory {
     /// The leaders of each term, in the order of their elections.
     pub leaders: Map<Term, Vec<ServerId>>,
     /// For each index from 1, the first entry that was committed there, and the term in which that happened.
@@ -21,16 +21,16 @@ pub struct Past {
     /// How often a step has overwritten a leader's nextIndex.
     pub misled: u8,
     /// The goal's record of conditions that held in earlier states.
-    pub memory: Memory,
+    pub memory: GoalMemory,
 }
 
 /// Bit flags for the changes to one server that the history must record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct News(u8);
+pub(super) struct ServerChanges(u8);
 
 /// One update of the history. A `u32` is the id of an interned server state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Note {
+pub(super) enum HistoryUpdate {
     Violated(Property),
     /// This server has won an election.
     Elected(u32),
@@ -41,20 +41,20 @@ pub(super) enum Note {
     Restarted,
     Misled,
     /// The violations have been reported, and can be cleared.
-    Told,
-    Remembers(Memory),
+    ViolationsReported,
+    GoalMemory(GoalMemory),
     /// All servers have reached this term.
-    Reached(Term),
+    AllReachedTerm(Term),
 }
 
-impl News {
+impl ServerChanges {
     pub(super) const LEADS: u8 = 1;
     pub(super) const COMMITTED: u8 = 2;
     pub(super) const LOG: u8 = 4;
     pub(super) const OVERWRITTEN: u8 = 8;
 
     /// Compares a server's state before and after a step.
-    pub(super) fn of(before: &Local, after: &Local) -> News {
+    pub(super) fn of(before: &ModelServer, after: &ModelServer) -> ServerChanges {
         let was = &before.node;
         let is = &after.node;
         let led = before.up && was.is_leader() && was.term() == is.term();
@@ -62,18 +62,18 @@ impl News {
 
         let mut news = 0;
         if leads && !led {
-            news |= News::LEADS;
+            news |= ServerChanges::LEADS;
         }
         if is.commit().min(is.log().last_index()) > was.commit().min(was.log().last_index()) {
-            news |= News::COMMITTED;
+            news |= ServerChanges::COMMITTED;
         }
         if was.log() != is.log() {
-            news |= News::LOG;
+            news |= ServerChanges::LOG;
             if led && leads && !begins_with(is.log(), was.log()) {
-                news |= News::OVERWRITTEN;
+                news |= ServerChanges::OVERWRITTEN;
             }
         }
-        News(news)
+        ServerChanges(news)
     }
 
     pub(super) fn is_none(self) -> bool {
@@ -92,7 +92,7 @@ fn begins_with(log: &Log, start: &Log) -> bool {
 }
 
 /// Checks Log Matching (§5.3): two logs must be equal up to the last index at which their terms are.
-pub(super) fn match_up(a: &Log, b: &Log) -> bool {
+pub(super) fn logs_match(a: &Log, b: &Log) -> bool {
     let first = a.first_index().max(b.first_index());
     let last = a.last_index().min(b.last_index());
     let agree = |index: u64| a.get(Index(index)) == b.get(Index(index));
@@ -101,32 +101,32 @@ pub(super) fn match_up(a: &Log, b: &Log) -> bool {
     (first.0..=upto).all(agree)
 }
 
-impl Past {
+impl SafetyHistory {
     /// Applies an update. `state` looks up a server state by its id.
-    pub(super) fn note<'a>(&mut self, note: Note, state: impl Fn(u32) -> &'a Local) {
+    pub(super) fn apply<'a>(&mut self, note: HistoryUpdate, state: impl Fn(u32) -> &'a ModelServer) {
         match note {
-            Note::Violated(property) => drop(self.violated.insert(property)),
-            Note::Elected(leader) => self.note_leader(state(leader)),
-            Note::Committed(server) => self.note_commit(state(server)),
-            Note::Leads(leader) => self.require(state(leader)),
-            Note::Restarted => self.restarts += 1,
-            Note::Misled => self.misled += 1,
-            Note::Told => self.violated.clear(),
-            Note::Remembers(memory) => self.memory = memory,
-            Note::Reached(term) => self.forget_before(term),
+            HistoryUpdate::Violated(property) => drop(self.violated.insert(property)),
+            HistoryUpdate::Elected(leader) => self.record_leader(state(leader)),
+            HistoryUpdate::Committed(server) => self.record_commit(state(server)),
+            HistoryUpdate::Leads(leader) => self.check_leader_completeness(state(leader)),
+            HistoryUpdate::Restarted => self.restarts += 1,
+            HistoryUpdate::Misled => self.misled += 1,
+            HistoryUpdate::ViolationsReported => self.violated.clear(),
+            HistoryUpdate::GoalMemory(memory) => self.memory = memory,
+            HistoryUpdate::AllReachedTerm(term) => self.forget_before(term),
         }
     }
 
-    fn note_leader(&mut self, leader: &Local) {
+    fn record_leader(&mut self, leader: &ModelServer) {
         let leaders = self.leaders.get_or_insert(leader.node.term(), Vec::new());
         leaders.push(leader.node.id());
         if leaders[0] != leader.node.id() {
             self.violated.insert(Property::ElectionSafety);
         }
-        self.require(leader);
+        self.check_leader_completeness(leader);
     }
 
-    fn note_commit(&mut self, server: &Local) {
+    fn record_commit(&mut self, server: &ModelServer) {
         let node = &server.node;
         for index in 1..=node.commit().0.min(node.log().last_index().0) {
             let Some(entry) = node.log().get(Index(index)) else { continue };
@@ -141,7 +141,7 @@ impl Past {
     }
 
     /// Checks that a leader has every entry that was committed in an earlier term (§5.4).
-    fn require(&mut self, leader: &Local) {
+    fn check_leader_completeness(&mut self, leader: &ModelServer) {
         let log = leader.node.log();
         let has = |(index, (entry, in_term)): (u64, &(Entry, Term))| {
             *in_term >= leader.node.term()
@@ -170,9 +170,9 @@ impl Past {
 
     /// Returns a copy with all server ids mapped by `names`.
     #[must_use]
-    pub(super) fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> Past {
+    pub(super) fn renamed(&self, names: &impl Fn(ServerId) -> ServerId) -> SafetyHistory {
         let name = |leaders: &Vec<ServerId>| leaders.iter().map(|&leader| names(leader)).collect();
         let leaders = Map::from_iter(self.leaders.iter().map(|(&term, leaders)| (term, name(leaders))));
-        Past { leaders, ..self.clone() }
+        SafetyHistory { leaders, ..self.clone() }
     }
 }

@@ -1,27 +1,27 @@
 //! The state space: a compact encoding of states, and the transitions between them.
 //!
 //! A state is a *row* of ids of interned values: one for each server, one for the history, and one for each
-//! message in flight. The effect of a step on a server is computed once by [`Local`], and cached. Each worker
+//! message in flight. The effect of a step on a server is computed once by [`ModelServer`], and cached. Each worker
 //! has its own caches; the ids are shared.
 
-use super::bound::{Bound, BoundSet};
-use super::compact_step::{Load, Move};
-use super::intern_pool::{Known, Pool};
-use super::model::{Bounds, Model};
-use super::model_server::Local;
-use super::permutations::{RENAMED_MAX, permutations};
-use super::safety_history::{News, Note, Past, match_up};
-use super::state_summaries::{Gist, Traits, Way};
-use super::step::Grain;
+use super::bound::{BoundKind, BoundSet};
+use super::compact_step::{CompactStep, RequestPayload};
+use super::intern_pool::{InternPool, PoolCache};
+use super::model::{ModelState, SearchBounds};
+use super::model_server::ModelServer;
+use super::permutations::{SYMMETRY_SERVERS_MAX, permutations};
+use super::safety_history::{HistoryUpdate, SafetyHistory, ServerChanges, logs_match};
+use super::state_summaries::{ModelMessageSummary, ModelServerSummary, SafetyHistorySummary};
+use super::step::Granularity;
 use crate::check::Property;
-use crate::raft::{Index, Leadership, Message, Rule, Rules, ServerId, Term};
+use crate::raft::{Index, LeaderState, Message, Rule, Rules, ServerId, Term};
 use hashbrown::HashMap;
 use rustc_hash::FxBuildHasher;
 
-type Memo<K, V> = HashMap<K, V, FxBuildHasher>;
+type MemoTable<K, V> = HashMap<K, V, FxBuildHasher>;
 
 /// Marks a missing id. An `Option<u32>` would double its size in the caches.
-pub(super) const NONE: u32 = u32::MAX;
+pub(super) const NO_ID: u32 = u32::MAX;
 
 /// Estimates of the heap memory that one interned value owns, in bytes.
 const SERVER_HEAP_BYTES: usize = 1500;
@@ -32,66 +32,67 @@ const CACHE_ENTRY_BYTES: usize = 16;
 
 /// The interned servers, messages and histories, shared by all workers.
 #[derive(Debug, Default)]
-pub(super) struct Parts {
-    pub(super) locals: Pool<Local>,
-    pub(super) messages: Pool<Message>,
-    pub(super) pasts: Pool<Past>,
+pub(super) struct SharedPools {
+    pub(super) server_states: InternPool<ModelServer>,
+    pub(super) messages: InternPool<Message>,
+    pub(super) histories: InternPool<SafetyHistory>,
 }
 
-impl Parts {
+impl SharedPools {
     /// Estimates the size of the pools in bytes. Data that many values share is not counted for each.
     pub(super) fn bytes(&self) -> u64 {
-        let servers = self.locals.len() * (size_of::<Local>() + size_of::<Leadership>() + SERVER_HEAP_BYTES);
+        let servers = self.server_states.len()
+            * (size_of::<ModelServer>() + size_of::<LeaderState>() + SERVER_HEAP_BYTES);
         let messages = self.messages.len() * (size_of::<Message>() + MESSAGE_HEAP_BYTES);
-        let histories = self.pasts.len() * (size_of::<Past>() + HISTORY_HEAP_BYTES);
+        let histories = self.histories.len() * (size_of::<SafetyHistory>() + HISTORY_HEAP_BYTES);
         (servers + messages + histories) as u64
     }
 }
 
 /// The settings that determine the states and transitions of a search.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Frame {
+pub(super) struct StateSpaceConfig {
     pub(super) servers: usize,
     pub(super) rules: Rules,
-    pub(super) bounds: Bounds,
-    pub(super) grain: Grain,
+    pub(super) bounds: SearchBounds,
+    pub(super) grain: Granularity,
     /// Whether states that differ only in server ids count as one.
     pub(super) symmetric: bool,
     /// Whether the history of terms that all servers have left may be dropped.
-    pub(super) forgets: bool,
+    pub(super) forgets_old_terms: bool,
     /// Whether a violation is reported at once, instead of being stored in the state.
-    pub(super) tells: bool,
+    pub(super) reports_violations: bool,
 }
 
 /// The cached result of one input to one server.
 #[derive(Clone, Copy, Debug)]
-struct Done {
+struct ServerTransition {
     after: u32,
-    news: News,
-    /// The range of [`Space::sent`] that holds the messages sent.
+    news: ServerChanges,
+    /// The range of [`StateSpace::sent`] that holds the messages sent.
     sent: (u32, u32),
 }
 
 /// The cached result of delivering a request and its reply.
 #[derive(Clone, Copy, Debug)]
-struct Exchange {
+struct RpcExchange {
     request: u32,
     /// The receiver's state after the request, and what changed.
-    asked: (u32, News),
+    asked: (u32, ServerChanges),
     reply: u32,
     /// The sender's state after the reply, and what changed.
-    asker: (u32, News),
+    asker: (u32, ServerChanges),
 }
 
 /// Codes for a server's inputs, used as cache keys. Any value below `REQUEST` is the id of a message.
 const TIMEOUT: u32 = u32::MAX;
 const RESTART: u32 = u32::MAX - 1;
-const BEAT: u32 = u32::MAX - 2;
+const HEARTBEAT: u32 = u32::MAX - 2;
 /// The code of a command for a term's first leader. The following codes are for further leaders of that term.
 const REQUEST: u32 = u32::MAX - 1000;
 
 /// A bit that is set on the peer in a cache key if the request is an empty heartbeat.
-const NOTHING: u8 = 1 << 7;
+const HEARTBEAT_ONLY: u8 = 1 << 7;
 
 /// Combines a hash with the hash of one more part.
 #[inline]
@@ -102,223 +103,232 @@ fn mix(hash: u64, part: u64) -> u64 {
 
 /// One worker's access to the state space, with its caches of transitions.
 #[derive(Debug)]
-pub(super) struct Space<'a> {
-    pub(super) parts: &'a Parts,
-    pub(super) frame: Frame,
-    pub(super) locals: Known<Local>,
-    pub(super) messages: Known<Message>,
-    pub(super) pasts: Known<Past>,
-    pub(super) traits: Vec<Traits>,
-    ways: Vec<Way>,
-    gists: Vec<Gist>,
-    steps: Memo<(u32, u32), Done>,
+pub(super) struct StateSpace<'a> {
+    pub(super) pools: &'a SharedPools,
+    pub(super) config: StateSpaceConfig,
+    pub(super) server_states: PoolCache<ModelServer>,
+    pub(super) messages: PoolCache<Message>,
+    pub(super) histories: PoolCache<SafetyHistory>,
+    pub(super) server_summaries: Vec<ModelServerSummary>,
+    message_summaries: Vec<ModelMessageSummary>,
+    history_summaries: Vec<SafetyHistorySummary>,
+    steps: MemoTable<(u32, u32), ServerTransition>,
     sent: Vec<u32>,
-    exchanges: Memo<(u32, u32, bool), Exchange>,
-    requests: Memo<(u32, u8), u32>,
-    misleads: Memo<(u32, u8, u32), u32>,
-    notes: Memo<(u32, Note), u32>,
+    exchanges: MemoTable<(u32, u32, bool), RpcExchange>,
+    requests: MemoTable<(u32, u8), u32>,
+    misleads: MemoTable<(u32, u8, u32), u32>,
+    history_updates: MemoTable<(u32, HistoryUpdate), u32>,
     /// All permutations of server ids. Empty without symmetry reduction.
-    pub(super) names: Vec<Vec<u8>>,
+    pub(super) permutations: Vec<Vec<u8>>,
     /// For servers, messages and histories: a cache from an id and a permutation to the id of the permuted
     /// value.
     pub(super) renamed: [Vec<u32>; 3],
     pub(super) scratch: Vec<u32>,
     /// The bounds that have excluded a step.
-    pub(super) met: BoundSet,
+    pub(super) bounds_reached: BoundSet,
 }
 
-impl<'a> Space<'a> {
-    pub(super) fn new(parts: &'a Parts, frame: Frame) -> Space<'a> {
+impl<'a> StateSpace<'a> {
+    pub(super) fn new(parts: &'a SharedPools, frame: StateSpaceConfig) -> StateSpace<'a> {
         let servers = frame.servers;
-        let symmetric = frame.symmetric && servers <= RENAMED_MAX;
+        let symmetric = frame.symmetric && servers <= SYMMETRY_SERVERS_MAX;
 
-        Space {
-            parts,
-            frame: Frame { symmetric, ..frame },
-            locals: Known::default(),
-            messages: Known::default(),
-            pasts: Known::default(),
-            traits: Vec::new(),
-            ways: Vec::new(),
-            gists: Vec::new(),
-            steps: Memo::default(),
+        StateSpace {
+            pools: parts,
+            config: StateSpaceConfig { symmetric, ..frame },
+            server_states: PoolCache::default(),
+            messages: PoolCache::default(),
+            histories: PoolCache::default(),
+            server_summaries: Vec::new(),
+            message_summaries: Vec::new(),
+            history_summaries: Vec::new(),
+            steps: MemoTable::default(),
             sent: Vec::new(),
-            exchanges: Memo::default(),
-            requests: Memo::default(),
-            misleads: Memo::default(),
-            notes: Memo::default(),
-            names: if symmetric { permutations(servers) } else { Vec::new() },
+            exchanges: MemoTable::default(),
+            requests: MemoTable::default(),
+            misleads: MemoTable::default(),
+            history_updates: MemoTable::default(),
+            permutations: if symmetric { permutations(servers) } else { Vec::new() },
             renamed: Default::default(),
             scratch: Vec::new(),
-            met: BoundSet::default(),
+            bounds_reached: BoundSet::default(),
         }
     }
 
     /// Estimates the size of this worker's caches in bytes.
     pub(super) fn bytes(&self) -> u64 {
-        fn of<K, V>(memo: &Memo<K, V>) -> usize {
+        fn of<K, V>(memo: &MemoTable<K, V>) -> usize {
             // A table is at most 7/8 full and has a control byte per slot. While it grows, the old half-sized
             // table exists too.
             memo.capacity() * 8 / 7 * (size_of::<(K, V)>() + 1) * 3 / 2
         }
 
-        let memos =
-            of(&self.steps) + of(&self.exchanges) + of(&self.requests) + of(&self.misleads) + of(&self.notes);
+        let memos = of(&self.steps)
+            + of(&self.exchanges)
+            + of(&self.requests)
+            + of(&self.misleads)
+            + of(&self.history_updates);
         let renamed: usize = self.renamed.iter().map(Vec::capacity).sum();
-        let known = self.traits.capacity() * (size_of::<Traits>() + CACHE_ENTRY_BYTES)
-            + self.ways.capacity() * (size_of::<Way>() + CACHE_ENTRY_BYTES)
-            + self.gists.capacity() * (size_of::<Gist>() + CACHE_ENTRY_BYTES);
+        let known = self.server_summaries.capacity() * (size_of::<ModelServerSummary>() + CACHE_ENTRY_BYTES)
+            + self.message_summaries.capacity() * (size_of::<ModelMessageSummary>() + CACHE_ENTRY_BYTES)
+            + self.history_summaries.capacity() * (size_of::<SafetyHistorySummary>() + CACHE_ENTRY_BYTES);
         (memos + known + (renamed + self.sent.capacity()) * size_of::<u32>()) as u64
     }
 
-    pub(super) fn frame(&self) -> &Frame {
-        &self.frame
+    pub(super) fn config(&self) -> &StateSpaceConfig {
+        &self.config
     }
 
     /// Encodes a state as a row of ids.
-    pub(super) fn row(&mut self, model: &Model) -> Vec<u32> {
+    pub(super) fn encode(&mut self, model: &ModelState) -> Vec<u32> {
         let mut row: Vec<u32> =
-            model.servers.iter().map(|local| self.parts.locals.number(local.clone())).collect();
-        row.push(self.parts.pasts.number(model.past.clone()));
-        self.know(&row);
+            model.servers.iter().map(|local| self.pools.server_states.intern(local.clone())).collect();
+        row.push(self.pools.histories.intern(model.past.clone()));
+        self.cache_parts(&row);
 
         for message in &model.messages {
-            let number = self.message(message.clone());
-            self.add(&mut row, number);
+            let number = self.intern_message(message.clone());
+            self.add_message(&mut row, number);
         }
         row
     }
 
     /// Decodes a row of ids into a state.
-    pub(super) fn model(&mut self, row: &[u32]) -> Model {
-        self.know(row);
-        Model {
+    pub(super) fn decode(&mut self, row: &[u32]) -> ModelState {
+        self.cache_parts(row);
+        ModelState {
             servers: self.servers(row).cloned().collect(),
-            messages: row[self.frame.servers + 1..]
+            messages: row[self.config.servers + 1..]
                 .iter()
                 .map(|&m| (**self.messages.get(m)).clone())
                 .collect(),
-            past: self.past(row).clone(),
+            past: self.history(row).clone(),
         }
     }
 
-    pub(super) fn servers<'s>(&'s self, row: &'s [u32]) -> impl Iterator<Item = &'s Local> + Clone {
-        row[..self.frame.servers].iter().map(|&number| &**self.locals.get(number))
+    pub(super) fn servers<'s>(&'s self, row: &'s [u32]) -> impl Iterator<Item = &'s ModelServer> + Clone {
+        row[..self.config.servers].iter().map(|&number| &**self.server_states.get(number))
     }
 
-    pub(super) fn past(&self, row: &[u32]) -> &Past {
-        self.pasts.get(row[self.frame.servers])
+    pub(super) fn history(&self, row: &[u32]) -> &SafetyHistory {
+        self.histories.get(row[self.config.servers])
     }
 
-    pub(super) fn gist(&self, row: &[u32]) -> Gist {
-        self.gists[row[self.frame.servers] as usize]
+    pub(super) fn history_summary(&self, row: &[u32]) -> SafetyHistorySummary {
+        self.history_summaries[row[self.config.servers] as usize]
     }
 
     /// Caches the values that `row` refers to, since another worker may have interned them.
-    pub(super) fn know(&mut self, row: &[u32]) {
-        let (servers, rest) = row.split_at(self.frame.servers);
-        servers.iter().for_each(|&local| self.know_local(local));
-        self.know_past(rest[0]);
-        rest[1..].iter().for_each(|&message| self.know_message(message));
+    pub(super) fn cache_parts(&mut self, row: &[u32]) {
+        let (servers, rest) = row.split_at(self.config.servers);
+        servers.iter().for_each(|&local| self.cache_server(local));
+        self.cache_history(rest[0]);
+        rest[1..].iter().for_each(|&message| self.cache_message(message));
     }
 
-    fn know_local(&mut self, number: u32) {
-        let traits = &mut self.traits;
-        self.locals.learn(&self.parts.locals, number, |local| traits.push(Traits::of(local)));
+    fn cache_server(&mut self, number: u32) {
+        let traits = &mut self.server_summaries;
+        self.server_states
+            .catch_up(&self.pools.server_states, number, |local| traits.push(ModelServerSummary::of(local)));
     }
 
-    pub(super) fn know_past(&mut self, number: u32) {
-        let gists = &mut self.gists;
-        self.pasts.learn(&self.parts.pasts, number, |past| gists.push(Gist::of(past)));
+    pub(super) fn cache_history(&mut self, number: u32) {
+        let gists = &mut self.history_summaries;
+        self.histories
+            .catch_up(&self.pools.histories, number, |past| gists.push(SafetyHistorySummary::of(past)));
     }
 
-    fn know_message(&mut self, number: u32) {
-        let ways = &mut self.ways;
-        self.messages.learn(&self.parts.messages, number, |message| {
-            ways.push(Way::of(message));
+    fn cache_message(&mut self, number: u32) {
+        let ways = &mut self.message_summaries;
+        self.messages.catch_up(&self.pools.messages, number, |message| {
+            ways.push(ModelMessageSummary::of(message));
         });
     }
 
-    pub(super) fn local(&mut self, local: Local) -> u32 {
-        let number = self.parts.locals.number(local);
-        self.know_local(number);
+    pub(super) fn intern_server(&mut self, local: ModelServer) -> u32 {
+        let number = self.pools.server_states.intern(local);
+        self.cache_server(number);
         number
     }
 
-    pub(super) fn message(&mut self, message: Message) -> u32 {
-        let number = self.parts.messages.number(message);
-        self.know_message(number);
+    pub(super) fn intern_message(&mut self, message: Message) -> u32 {
+        let number = self.pools.messages.intern(message);
+        self.cache_message(number);
         number
     }
 
     /// Returns a hash of a state that is the same for every worker and platform.
-    pub(super) fn print(&self, row: &[u32]) -> u64 {
-        let servers = self.frame.servers;
-        let hash = row[..servers].iter().fold(0, |hash, &local| mix(hash, self.locals.print(local)));
-        let hash = mix(hash, self.pasts.print(row[servers]));
-        let hash = row[servers + 1..].iter().fold(hash, |hash, &m| mix(hash, self.messages.print(m)));
+    pub(super) fn hash_row(&self, row: &[u32]) -> u64 {
+        let servers = self.config.servers;
+        let hash = row[..servers].iter().fold(0, |hash, &local| mix(hash, self.server_states.hash_of(local)));
+        let hash = mix(hash, self.histories.hash_of(row[servers]));
+        let hash = row[servers + 1..].iter().fold(hash, |hash, &m| mix(hash, self.messages.hash_of(m)));
         hash ^ (hash >> 32)
     }
 
     /// Writes the state after `step` to `out`. Returns `false` if the step is impossible or pointless.
-    pub(super) fn make(&mut self, row: &[u32], step: Move, out: &mut Vec<u32>) -> bool {
+    pub(super) fn apply_step(&mut self, row: &[u32], step: CompactStep, out: &mut Vec<u32>) -> bool {
         out.clear();
         out.extend_from_slice(row);
 
         let possible = self.take_step(out, step);
-        if possible && self.frame.rules.is_on(Rule::TermSurvivesCrash) {
-            self.forget(out);
+        if possible && self.config.rules.is_on(Rule::TermSurvivesCrash) {
+            self.drop_obsolete(out);
         }
         possible
     }
 
-    fn take_step(&mut self, out: &mut Vec<u32>, step: Move) -> bool {
+    fn take_step(&mut self, out: &mut Vec<u32>, step: CompactStep) -> bool {
         match step {
-            Move::Timeout(at) => self.happens(out, at, TIMEOUT),
-            Move::Request(at) => {
+            CompactStep::Timeout(at) => self.apply_input(out, at, TIMEOUT),
+            CompactStep::Request(at) => {
                 let which = self.which_leader(out, at);
-                self.happens(out, at, REQUEST + u32::from(which))
+                self.apply_input(out, at, REQUEST + u32::from(which))
             }
-            Move::Beat(at) => self.happens(out, at, BEAT),
-            Move::Restart(at) => {
+            CompactStep::HeartbeatTimeout(at) => self.apply_input(out, at, HEARTBEAT),
+            CompactStep::Restart(at) => {
                 let before = out[usize::from(at)];
-                self.happens(out, at, RESTART);
-                self.note(out, Note::Restarted);
+                self.apply_input(out, at, RESTART);
+                self.update_history(out, HistoryUpdate::Restarted);
                 // Skip restarts that lose no state.
                 out[usize::from(at)] != before
             }
-            Move::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
+            CompactStep::Rpc(from, to, load) => match self.exchange(out, from, to, load) {
                 Some(result) => {
-                    self.put(out, to, result.asked);
-                    self.put(out, from, result.asker);
+                    self.set_server(out, to, result.asked);
+                    self.set_server(out, from, result.asker);
                     true
                 }
                 None => false,
             },
-            Move::HoldRequest(from, to, load) => match self.request(out[usize::from(from)], to, load) {
-                NONE => false,
-                request => self.add(out, request),
-            },
-            Move::HoldReply(from, to, load) => match self.exchange(out, from, to, load) {
-                Some(Exchange { asked, reply, .. }) if reply != NONE => {
-                    self.put(out, to, asked);
-                    self.add(out, reply)
+            CompactStep::HoldRequest(from, to, load) => {
+                match self.request(out[usize::from(from)], to, load) {
+                    NO_ID => false,
+                    request => self.add_message(out, request),
+                }
+            }
+            CompactStep::HoldReply(from, to, load) => match self.exchange(out, from, to, load) {
+                Some(RpcExchange { asked, reply, .. }) if reply != NO_ID => {
+                    self.set_server(out, to, asked);
+                    self.add_message(out, reply)
                 }
                 _ => false,
             },
-            Move::Send(from, to) => match self.request(out[usize::from(from)], to, Load::Nothing) {
-                NONE => false,
-                request => self.add(out, request),
-            },
-            Move::Release(at) => self.release(out, at),
-            Move::Mislead(at, to, next) => self.mislead(out, at, to, next),
-            Move::Deliver(at) => {
-                let message = self.take(out, at);
-                let Way { to, .. } = self.ways[message as usize];
-                self.traits[out[usize::from(to)] as usize].up && self.happens(out, to, message)
+            CompactStep::Send(from, to) => {
+                match self.request(out[usize::from(from)], to, RequestPayload::Nothing) {
+                    NO_ID => false,
+                    request => self.add_message(out, request),
+                }
             }
-            Move::Drop(at) => {
-                self.take(out, at);
+            CompactStep::Release(at) => self.release(out, at),
+            CompactStep::SetNextIndex(at, to, next) => self.set_next_index(out, at, to, next),
+            CompactStep::Deliver(at) => {
+                let message = self.remove_message(out, at);
+                let ModelMessageSummary { to, .. } = self.message_summaries[message as usize];
+                self.server_summaries[out[usize::from(to)] as usize].up && self.apply_input(out, to, message)
+            }
+            CompactStep::Drop(at) => {
+                self.remove_message(out, at);
                 true
             }
         }
@@ -326,15 +336,15 @@ impl<'a> Space<'a> {
 
     /// Applies an input, given as a message id or a code such as `TIMEOUT`, to the server at position `at`.
     /// Returns `false` if the messages sent exceed the bound.
-    fn happens(&mut self, row: &mut Vec<u32>, at: u8, input: u32) -> bool {
-        let result = self.step(row[usize::from(at)], input);
-        self.put(row, at, (result.after, result.news));
+    fn apply_input(&mut self, row: &mut Vec<u32>, at: u8, input: u32) -> bool {
+        let result = self.transition(row[usize::from(at)], input);
+        self.set_server(row, at, (result.after, result.news));
 
         // Messages that a server sends on its own are kept only if each message is a step.
-        if self.frame.grain == Grain::Message {
+        if self.config.grain == Granularity::Message {
             for sent in result.sent.0..result.sent.1 {
                 let message = self.sent[sent as usize];
-                if !self.add(row, message) {
+                if !self.add_message(row, message) {
                     return false;
                 }
             }
@@ -343,124 +353,129 @@ impl<'a> Space<'a> {
     }
 
     /// Returns the result of an input to a server state, from the cache if possible.
-    fn step(&mut self, local: u32, input: u32) -> Done {
+    fn transition(&mut self, local: u32, input: u32) -> ServerTransition {
         if let Some(&result) = self.steps.get(&(local, input)) {
             return result;
         }
 
-        let before = self.locals.get(local).clone();
-        let rules = self.frame.rules;
+        let before = self.server_states.get(local).clone();
+        let rules = self.config.rules;
         let (after, messages) = match input {
             TIMEOUT => before.time_out(rules),
             RESTART => (before.restart(rules), Vec::new()),
-            BEAT => before.beat(rules),
+            HEARTBEAT => before.on_heartbeat_timeout(rules),
             REQUEST.. => before.request((input - REQUEST) as u8, rules),
             message => before.receive((**self.messages.get(message)).clone(), rules),
         };
-        let news = News::of(&before, &after);
+        let news = ServerChanges::of(&before, &after);
 
         let first = self.sent.len() as u32;
         for message in messages {
-            let message = self.message(message);
+            let message = self.intern_message(message);
             self.sent.push(message);
         }
 
-        let result = Done { after: self.local(after), news, sent: (first, self.sent.len() as u32) };
+        let result = ServerTransition {
+            after: self.intern_server(after),
+            news,
+            sent: (first, self.sent.len() as u32),
+        };
         self.steps.insert((local, input), result);
         result
     }
 
     /// Returns the position, from 0, of the server `at` among the leaders of its term.
     pub(super) fn which_leader(&self, row: &[u32], at: u8) -> u8 {
-        let node = &self.locals.get(row[usize::from(at)]).node;
-        self.past(row).which_leader(node.id(), node.term())
+        let node = &self.server_states.get(row[usize::from(at)]).node;
+        self.history(row).which_leader(node.id(), node.term())
     }
 
-    /// Returns the id of the request that a server would send to the peer `to`, or `NONE`.
-    fn request(&mut self, local: u32, to: u8, load: Load) -> u32 {
-        let key = (local, if load == Load::Nothing { to | NOTHING } else { to });
+    /// Returns the id of the request that a server would send to the peer `to`, or `NO_ID`.
+    fn request(&mut self, local: u32, to: u8, load: RequestPayload) -> u32 {
+        let key = (local, if load == RequestPayload::Nothing { to | HEARTBEAT_ONLY } else { to });
         if let Some(&request) = self.requests.get(&key) {
             return request;
         }
 
-        let node = &self.locals.get(local).node;
+        let node = &self.server_states.get(local).node;
         let request = ServerId::new(to + 1).and_then(|peer| match load {
-            Load::All => node.rpc_for(peer),
-            Load::Nothing => node.heartbeat_for(peer),
+            RequestPayload::All => node.rpc_for(peer),
+            RequestPayload::Nothing => node.heartbeat_for(peer),
         });
-        let request = request.map_or(NONE, |request| self.message(request));
+        let request = request.map_or(NO_ID, |request| self.intern_message(request));
         self.requests.insert(key, request);
         request
     }
 
     /// Returns the result of a whole RPC, or `None` if the sender has no request or the receiver is down.
-    fn exchange(&mut self, row: &[u32], from: u8, to: u8, load: Load) -> Option<Exchange> {
+    fn exchange(&mut self, row: &[u32], from: u8, to: u8, load: RequestPayload) -> Option<RpcExchange> {
         let asker = row[usize::from(from)];
         let asked = row[usize::from(to)];
-        let key = (asker, asked, load == Load::Nothing);
+        let key = (asker, asked, load == RequestPayload::Nothing);
         if let Some(result) = self.exchanges.get(&key) {
-            return (result.request != NONE).then_some(*result);
+            return (result.request != NO_ID).then_some(*result);
         }
 
-        let request = if self.traits[asked as usize].up { self.request(asker, to, load) } else { NONE };
-        let unchanged = News::default();
+        let request =
+            if self.server_summaries[asked as usize].up { self.request(asker, to, load) } else { NO_ID };
+        let unchanged = ServerChanges::default();
         let mut result =
-            Exchange { request, asked: (asked, unchanged), reply: NONE, asker: (asker, unchanged) };
-        if request != NONE {
-            let received = self.step(asked, request);
+            RpcExchange { request, asked: (asked, unchanged), reply: NO_ID, asker: (asker, unchanged) };
+        if request != NO_ID {
+            let received = self.transition(asked, request);
             result.asked = (received.after, received.news);
             result.reply = self.reply_in(received, from);
-            if result.reply != NONE {
-                let received = self.step(asker, result.reply);
+            if result.reply != NO_ID {
+                let received = self.transition(asker, result.reply);
                 result.asker = (received.after, received.news);
             }
         }
 
         self.exchanges.insert(key, result);
-        (request != NONE).then_some(result)
+        (request != NO_ID).then_some(result)
     }
 
-    /// Returns the id of the reply to the server `to` among a transition's messages, or `NONE`.
-    fn reply_in(&self, result: Done, to: u8) -> u32 {
+    /// Returns the id of the reply to the server `to` among a transition's messages, or `NO_ID`.
+    fn reply_in(&self, result: ServerTransition, to: u8) -> u32 {
         for &message in &self.sent[result.sent.0 as usize..result.sent.1 as usize] {
-            let summary = self.ways[message as usize];
+            let summary = self.message_summaries[message as usize];
             if summary.to == to && !summary.is_request {
                 return message;
             }
         }
-        NONE
+        NO_ID
     }
 
     /// Delivers a held message and its reply. Returns `false` if the receiver is down.
     fn release(&mut self, row: &mut Vec<u32>, at: u8) -> bool {
-        let message = self.take(row, at);
-        let Way { from, to, is_request, .. } = self.ways[message as usize];
-        if !self.traits[row[usize::from(to)] as usize].up {
+        let message = self.remove_message(row, at);
+        let ModelMessageSummary { from, to, is_request, .. } = self.message_summaries[message as usize];
+        if !self.server_summaries[row[usize::from(to)] as usize].up {
             return false;
         }
 
-        let received = self.step(row[usize::from(to)], message);
-        self.put(row, to, (received.after, received.news));
+        let received = self.transition(row[usize::from(to)], message);
+        self.set_server(row, to, (received.after, received.news));
 
-        let reply = if is_request { self.reply_in(received, from) } else { NONE };
-        if reply != NONE && self.traits[row[usize::from(from)] as usize].up {
-            let received = self.step(row[usize::from(from)], reply);
-            self.put(row, from, (received.after, received.news));
+        let reply = if is_request { self.reply_in(received, from) } else { NO_ID };
+        if reply != NO_ID && self.server_summaries[row[usize::from(from)] as usize].up {
+            let received = self.transition(row[usize::from(from)], reply);
+            self.set_server(row, from, (received.after, received.news));
         }
         true
     }
 
     /// Overwrites the nextIndex that the leader `at` has for `to`. Returns `false` if that changes nothing.
-    fn mislead(&mut self, row: &mut [u32], at: u8, to: u8, next: u32) -> bool {
+    fn set_next_index(&mut self, row: &mut [u32], at: u8, to: u8, next: u32) -> bool {
         let local = row[usize::from(at)];
         let key = (local, to, next);
         let after = match self.misleads.get(&key) {
             Some(&after) => after,
             None => {
-                let before = self.locals.get(local).clone();
+                let before = self.server_states.get(local).clone();
                 let peer = ServerId::new(to + 1).unwrap_or(before.node.id());
                 let node = before.node.clone().with_next(peer, Index(u64::from(next)));
-                let after = self.local(Local { node, ..(*before).clone() });
+                let after = self.intern_server(ModelServer { node, ..(*before).clone() });
                 self.misleads.insert(key, after);
                 after
             }
@@ -470,34 +485,34 @@ impl<'a> Space<'a> {
             return false;
         }
         row[usize::from(at)] = after;
-        self.note(row, Note::Misled);
+        self.update_history(row, HistoryUpdate::Misled);
         true
     }
 
     /// Sets a server's new state, checks the safety properties that its changes affect, and updates the
     /// history.
-    fn put(&mut self, row: &mut [u32], at: u8, (after, news): (u32, News)) {
+    fn set_server(&mut self, row: &mut [u32], at: u8, (after, news): (u32, ServerChanges)) {
         row[usize::from(at)] = after;
         if news.is_none() {
             return;
         }
 
-        if news.has(News::OVERWRITTEN) {
-            self.note(row, Note::Violated(Property::LeaderAppendOnly));
+        if news.has(ServerChanges::OVERWRITTEN) {
+            self.update_history(row, HistoryUpdate::Violated(Property::LeaderAppendOnly));
         }
 
-        if news.has(News::LOG) && !self.matches_all_logs(row, after) {
-            self.note(row, Note::Violated(Property::LogMatching));
+        if news.has(ServerChanges::LOG) && !self.matches_all_logs(row, after) {
+            self.update_history(row, HistoryUpdate::Violated(Property::LogMatching));
         }
 
-        if news.has(News::LEADS) {
-            self.note(row, Note::Elected(after));
+        if news.has(ServerChanges::LEADS) {
+            self.update_history(row, HistoryUpdate::Elected(after));
         }
-        if news.has(News::COMMITTED) {
-            self.note(row, Note::Committed(after));
-            for at in 0..self.frame.servers {
-                if self.traits[row[at] as usize].leads {
-                    self.note(row, Note::Leads(row[at]));
+        if news.has(ServerChanges::COMMITTED) {
+            self.update_history(row, HistoryUpdate::Committed(after));
+            for at in 0..self.config.servers {
+                if self.server_summaries[row[at] as usize].leads {
+                    self.update_history(row, HistoryUpdate::Leads(row[at]));
                 }
             }
         }
@@ -505,28 +520,28 @@ impl<'a> Space<'a> {
 
     /// Returns whether the log of the server state `server` satisfies Log Matching with every log in `row`.
     fn matches_all_logs(&self, row: &[u32], server: u32) -> bool {
-        let log = self.locals.get(server).node.log();
-        row[..self.frame.servers]
+        let log = self.server_states.get(server).node.log();
+        row[..self.config.servers]
             .iter()
-            .all(|&other| other == server || match_up(log, self.locals.get(other).node.log()))
+            .all(|&other| other == server || logs_match(log, self.server_states.get(other).node.log()))
     }
 
     /// Applies an update to the history of the state `row`, from the cache if possible.
-    pub(super) fn note(&mut self, row: &mut [u32], update: Note) {
-        let past = &mut row[self.frame.servers];
-        *past = match self.notes.get(&(*past, update)) {
+    pub(super) fn update_history(&mut self, row: &mut [u32], update: HistoryUpdate) {
+        let past = &mut row[self.config.servers];
+        *past = match self.history_updates.get(&(*past, update)) {
             Some(&known) => known,
-            None => self.work_out(*past, update),
+            None => self.compute_history(*past, update),
         };
     }
 
     #[cold]
-    fn work_out(&mut self, before: u32, update: Note) -> u32 {
-        let mut past = (**self.pasts.get(before)).clone();
-        past.note(update, |local| self.locals.get(local));
-        let after = self.parts.pasts.number(past);
-        self.know_past(after);
-        self.notes.insert((before, update), after);
+    fn compute_history(&mut self, before: u32, update: HistoryUpdate) -> u32 {
+        let mut past = (**self.histories.get(before)).clone();
+        past.apply(update, |local| self.server_states.get(local));
+        let after = self.pools.histories.intern(past);
+        self.cache_history(after);
+        self.history_updates.insert((before, update), after);
         after
     }
 
@@ -535,20 +550,21 @@ impl<'a> Space<'a> {
     ///
     /// Terms on disk then only grow, so no server can lead a term again that all servers have left, and its
     /// history can go. So can a reply to a request from a term that the requester has left.
-    fn forget(&mut self, row: &mut Vec<u32>) {
-        let servers = self.frame.servers;
-        if self.frame.forgets {
-            let durable_terms = row[..servers].iter().map(|&local| self.traits[local as usize].on_disk);
+    fn drop_obsolete(&mut self, row: &mut Vec<u32>) {
+        let servers = self.config.servers;
+        if self.config.forgets_old_terms {
+            let durable_terms =
+                row[..servers].iter().map(|&local| self.server_summaries[local as usize].durable_term);
             let oldest = durable_terms.min().unwrap_or(0);
-            if self.gist(row).earliest < oldest {
-                self.note(row, Note::Reached(Term(oldest)));
+            if self.history_summary(row).earliest < oldest {
+                self.update_history(row, HistoryUpdate::AllReachedTerm(Term(oldest)));
             }
         }
 
-        if self.frame.rules.is_on(Rule::DropStaleReplies) {
+        if self.config.rules.is_on(Rule::DropStaleReplies) {
             for at in (servers + 1..row.len()).rev() {
-                let summary = self.ways[row[at] as usize];
-                let term = self.traits[row[usize::from(summary.to)] as usize].on_disk;
+                let summary = self.message_summaries[row[at] as usize];
+                let term = self.server_summaries[row[usize::from(summary.to)] as usize].durable_term;
                 if !summary.is_request && summary.asked < term && summary.term <= term {
                     row.remove(at);
                 }
@@ -558,20 +574,20 @@ impl<'a> Space<'a> {
 
     /// Adds a message to those in flight, which are sorted by hash. Returns `false` if their bound is
     /// reached.
-    pub(super) fn add(&mut self, row: &mut Vec<u32>, message: u32) -> bool {
-        let first = self.frame.servers + 1;
-        if row.len() - first >= usize::from(self.frame.bounds.messages_max) {
-            self.met.add(Bound::Messages);
+    pub(super) fn add_message(&mut self, row: &mut Vec<u32>, message: u32) -> bool {
+        let first = self.config.servers + 1;
+        if row.len() - first >= usize::from(self.config.bounds.messages_max) {
+            self.bounds_reached.add(BoundKind::Messages);
             return false;
         }
 
-        let hash = self.messages.print(message);
-        let at = row[first..].partition_point(|&other| self.messages.print(other) <= hash);
+        let hash = self.messages.hash_of(message);
+        let at = row[first..].partition_point(|&other| self.messages.hash_of(other) <= hash);
         row.insert(first + at, message);
         true
     }
 
-    fn take(&self, row: &mut Vec<u32>, at: u8) -> u32 {
-        row.remove(self.frame.servers + 1 + usize::from(at))
+    fn remove_message(&self, row: &mut Vec<u32>, at: u8) -> u32 {
+        row.remove(self.config.servers + 1 + usize::from(at))
     }
 }

@@ -1,52 +1,52 @@
 //! Evaluates goals and reads violations on the encoded states of a search.
 
-use super::model_server::Local;
-use super::safety_history::{Note, Past};
-use super::state_space::Space;
+use super::model_server::ModelServer;
+use super::safety_history::{HistoryUpdate, SafetyHistory};
+use super::state_space::StateSpace;
 use crate::check::Property;
-use crate::check::goal::{Goal, Scene};
+use crate::check::goal::{Goal, GoalContext};
 use crate::collections::Set;
 use crate::raft::{Index, Node, Rules, ServerId, Term};
 
 /// A read-only view of an encoded state, on which a goal can be evaluated.
 #[derive(Clone, Copy)]
-pub struct View<'a> {
-    space: &'a Space<'a>,
+pub struct ModelStateView<'a> {
+    space: &'a StateSpace<'a>,
     row: &'a [u32],
 }
 
-impl<'a> View<'a> {
-    pub(super) fn new(space: &'a Space, row: &'a [u32]) -> View<'a> {
-        View { space, row }
+impl<'a> ModelStateView<'a> {
+    pub(super) fn new(space: &'a StateSpace, row: &'a [u32]) -> ModelStateView<'a> {
+        ModelStateView { space, row }
     }
 
     /// The servers, S1 first.
-    pub fn servers(&self) -> impl Iterator<Item = &'a Local> + Clone {
+    pub fn servers(&self) -> impl Iterator<Item = &'a ModelServer> + Clone {
         self.space.servers(self.row)
     }
 
     /// Returns the earlier leaders, commits and violations.
     #[must_use]
-    pub fn past(&self) -> &'a Past {
-        self.space.past(self.row)
+    pub fn past(&self) -> &'a SafetyHistory {
+        self.space.history(self.row)
     }
 }
 
-impl Scene for View<'_> {
+impl GoalContext for ModelStateView<'_> {
     fn servers(&self) -> u8 {
-        self.space.frame().servers as u8
+        self.space.config().servers as u8
     }
 
     fn node(&self, id: ServerId) -> Option<&Node> {
-        View::servers(self).nth(id.slot()).map(|local| &local.node)
+        ModelStateView::servers(self).nth(id.slot()).map(|local| &local.node)
     }
 
     fn up(&self, id: ServerId) -> bool {
-        View::servers(self).nth(id.slot()).is_some_and(|local| local.up)
+        ModelStateView::servers(self).nth(id.slot()).is_some_and(|local| local.up)
     }
 
     fn rules(&self) -> Rules {
-        self.space.frame().rules
+        self.space.config().rules
     }
 
     fn leader_of(&self, term: Term) -> Option<ServerId> {
@@ -63,30 +63,31 @@ impl Scene for View<'_> {
     }
 }
 
-impl Space<'_> {
+impl StateSpace<'_> {
     /// Records in the state's history which of the goal's conditions on earlier states have held.
-    pub(super) fn remember(&mut self, row: &mut [u32], goal: &Goal) {
-        let memory = self.gist(row).memory;
-        let more = goal.remember(&View::new(self, row), memory);
+    pub(super) fn update_goal_memory(&mut self, row: &mut [u32], goal: &Goal) {
+        let memory = self.history_summary(row).memory;
+        let more = goal.remember(&ModelStateView::new(self, row), memory);
         if more != memory {
-            self.note(row, Note::Remembers(more));
+            self.update_history(row, HistoryUpdate::GoalMemory(more));
         }
     }
 
     /// Removes the violated properties from the state and returns them. Does nothing unless the search
     /// reports violations.
-    pub(super) fn told(&mut self, row: &mut [u32]) -> Set<Property> {
-        if !self.frame.tells || self.past(row).violated.is_empty() {
+    pub(super) fn take_violations(&mut self, row: &mut [u32]) -> Set<Property> {
+        if !self.config.reports_violations || self.history(row).violated.is_empty() {
             return Set::new();
         }
-        let violated = self.past(row).violated.clone();
-        self.note(row, Note::Told);
+        let violated = self.history(row).violated.clone();
+        self.update_history(row, HistoryUpdate::ViolationsReported);
         violated
     }
 
     /// Returns whether `goal` holds in a state whose goal memory is up to date. Always `false` in a search
     /// that reports violations.
-    pub(super) fn holds(&self, row: &[u32], goal: &Goal) -> bool {
-        !self.frame.tells && goal.holds(&View::new(self, row), self.gist(row).memory)
+    pub(super) fn goal_holds(&self, row: &[u32], goal: &Goal) -> bool {
+        !self.config.reports_violations
+            && goal.holds(&ModelStateView::new(self, row), self.history_summary(row).memory)
     }
 }

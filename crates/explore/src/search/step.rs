@@ -1,12 +1,12 @@
 //! The steps of which a run found by the search consists, and their descriptions.
 
-use crate::i18n::{Said, say};
-use crate::raft::{Body, Index, Message, ServerId};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{Index, Message, MessageBody, ServerId};
 use std::fmt;
 
 /// How much happens in one step of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Grain {
+pub enum Granularity {
     /// A request and its reply are one step. A message stays in flight only if a step holds it back.
     #[default]
     Gesture,
@@ -16,7 +16,7 @@ pub enum Grain {
 
 /// An RPC to send: its sender, its receiver, and whether it is an empty heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Ask {
+pub struct RpcKind {
     /// The sender: a candidate or a leader.
     pub from: ServerId,
     /// The receiver: a voter or a follower.
@@ -26,112 +26,116 @@ pub struct Ask {
     pub heartbeat: bool,
 }
 
-impl Ask {
+impl RpcKind {
     /// Returns the sender's usual RPC: RequestVote, or AppendEntries with all entries from nextIndex.
     #[must_use]
-    pub fn all(from: ServerId, to: ServerId) -> Ask {
-        Ask { from, to, heartbeat: false }
+    pub fn all(from: ServerId, to: ServerId) -> RpcKind {
+        RpcKind { from, to, heartbeat: false }
     }
 
     /// Returns an AppendEntries without entries, even if the follower lacks some.
     #[must_use]
-    pub fn heartbeat(from: ServerId, to: ServerId) -> Ask {
-        Ask { from, to, heartbeat: true }
+    pub fn heartbeat(from: ServerId, to: ServerId) -> RpcKind {
+        RpcKind { from, to, heartbeat: true }
     }
 }
 
 /// One transition of the searched model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Gesture {
+pub enum SearchStep {
     /// The election timer of a follower or candidate fires.
     Timeout(ServerId),
     /// A candidate asks a voter, or a leader sends to a follower; the reply comes back at once.
-    Rpc(Ask),
+    Rpc(RpcKind),
     /// A leader accepts a client command. The number counts the leaders of that term from 0, so that two
     /// leaders of one term get different commands.
     Request(ServerId, u8),
     /// A server crashes, unless it is down already, and restarts from its disk.
     Restart(ServerId),
     /// A request is sent and held in flight.
-    HoldRequest(Ask),
+    HoldRequest(RpcKind),
     /// A request arrives, and its reply is held in flight.
-    HoldReply(Ask),
+    HoldReply(RpcKind),
     /// A held message arrives. If it is a request, its reply arrives too.
     Release(Message),
     /// A leader's nextIndex for a follower is overwritten with a value from 1 to one past the end of its log.
     Mislead(ServerId, ServerId, Index),
     /// A leader's heartbeat timer fires.
     Beat(ServerId),
-    /// A leader sends an empty heartbeat although the follower lacks entries. Only with [`Grain::Message`].
-    Send(Ask),
-    /// A message arrives. With [`Grain::Gesture`], it is an AppendEntries with only some of the missing
+    /// A leader sends an empty heartbeat although the follower lacks entries. Only with [`Granularity::Message`].
+    Send(RpcKind),
+    /// A message arrives. With [`Granularity::Gesture`], it is an AppendEntries with only some of the missing
     /// entries, which the leader sends in the same step. Its reply is lost.
     Deliver(Message),
     /// A message is lost.
     Drop(Message),
 }
 
-impl Gesture {
+impl SearchStep {
     /// Describes the step in a clause without a full stop.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn describe(&self) -> LocalizedText {
         match self {
-            Gesture::Timeout(server) => say!("goal-step-timeout", server = *server),
-            Gesture::Rpc(Ask { from, to, heartbeat }) => {
+            SearchStep::Timeout(server) => say!("goal-step-timeout", server = *server),
+            SearchStep::Rpc(RpcKind { from, to, heartbeat }) => {
                 say!("goal-step-rpc", from = *from, to = *to, heartbeat = *heartbeat)
             }
-            Gesture::Request(server, _) => say!("goal-step-command", server = *server),
-            Gesture::Restart(server) => say!("goal-step-restart", server = *server),
-            Gesture::HoldRequest(Ask { from, to, heartbeat }) => {
+            SearchStep::Request(server, _) => say!("goal-step-command", server = *server),
+            SearchStep::Restart(server) => say!("goal-step-restart", server = *server),
+            SearchStep::HoldRequest(RpcKind { from, to, heartbeat }) => {
                 say!("goal-step-hold-request", from = *from, to = *to, heartbeat = *heartbeat)
             }
-            Gesture::HoldReply(Ask { from, to, heartbeat }) => {
+            SearchStep::HoldReply(RpcKind { from, to, heartbeat }) => {
                 say!("goal-step-hold-reply", from = *from, to = *to, heartbeat = *heartbeat)
             }
-            Gesture::Release(message) => {
-                say!("goal-step-release", message = told(message), answered = message.is_request())
+            SearchStep::Release(message) => {
+                say!(
+                    "goal-step-release",
+                    message = describe_message(message),
+                    answered = message.is_request()
+                )
             }
-            Gesture::Mislead(leader, follower, next) => {
+            SearchStep::Mislead(leader, follower, next) => {
                 say!("goal-step-mislead", leader = *leader, follower = *follower, next = *next)
             }
-            Gesture::Beat(server) => say!("goal-step-beat", server = *server),
-            Gesture::Send(Ask { from, to, heartbeat }) => {
+            SearchStep::Beat(server) => say!("goal-step-beat", server = *server),
+            SearchStep::Send(RpcKind { from, to, heartbeat }) => {
                 say!("goal-step-send", from = *from, to = *to, heartbeat = *heartbeat)
             }
-            Gesture::Deliver(message) => say!("goal-step-deliver", message = told(message)),
-            Gesture::Drop(message) => say!("goal-step-drop", message = told(message)),
+            SearchStep::Deliver(message) => say!("goal-step-deliver", message = describe_message(message)),
+            SearchStep::Drop(message) => say!("goal-step-drop", message = describe_message(message)),
         }
     }
 }
 
-impl fmt::Display for Gesture {
+impl fmt::Display for SearchStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.said().fmt(f)
+        self.describe().fmt(f)
     }
 }
 
 /// Describes a message in a few words.
-fn told(message: &Message) -> Said {
+fn describe_message(message: &Message) -> LocalizedText {
     let Message { from, to, term, body } = message;
     let kind = match body {
-        Body::RequestVote { .. } => "requestVote",
-        Body::RequestVoteReply { granted: true, .. } => "granted",
-        Body::RequestVoteReply { granted: false, .. } => "refused",
-        Body::PreVote { .. } => "preVote",
-        Body::PreVoteReply { .. } => "preVoteReply",
-        Body::AppendEntries { entries, .. } if entries.is_empty() => "heartbeat",
-        Body::AppendEntries { prev_index, entries, .. } => {
+        MessageBody::RequestVote { .. } => "requestVote",
+        MessageBody::RequestVoteReply { granted: true, .. } => "granted",
+        MessageBody::RequestVoteReply { granted: false, .. } => "refused",
+        MessageBody::PreVote { .. } => "preVote",
+        MessageBody::PreVoteReply { .. } => "preVoteReply",
+        MessageBody::AppendEntries { entries, .. } if entries.is_empty() => "heartbeat",
+        MessageBody::AppendEntries { prev_index, entries, .. } => {
             let first = prev_index.next();
             let last = prev_index.0 + entries.len() as u64;
             let entries = say!("sheet-range", first, last, several = entries.len() > 1);
             return say!("goal-message-entries", from = *from, to = *to, term = *term, entries);
         }
-        Body::AppendEntriesReply { .. } => "appendEntriesReply",
-        Body::InstallSnapshot { .. } => "installSnapshot",
-        Body::InstallSnapshotReply { .. } => "installSnapshotReply",
-        Body::TimeoutNow => "timeoutNow",
-        Body::ReadIndex { .. } => "readIndex",
-        Body::ReadIndexReply { .. } => "readIndexReply",
+        MessageBody::AppendEntriesReply { .. } => "appendEntriesReply",
+        MessageBody::InstallSnapshot { .. } => "installSnapshot",
+        MessageBody::InstallSnapshotReply { .. } => "installSnapshotReply",
+        MessageBody::TimeoutNow => "timeoutNow",
+        MessageBody::ReadIndex { .. } => "readIndex",
+        MessageBody::ReadIndexReply { .. } => "readIndexReply",
     };
     say!("goal-message", kind, from = *from, to = *to, term = *term)
 }

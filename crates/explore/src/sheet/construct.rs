@@ -7,11 +7,11 @@
 //! The result is compared with the target, so a returned run is correct. A run may exist even if none is
 //! found.
 
-use super::run_builder::Steps;
+use super::run_builder::ModelRunBuilder;
 use crate::collections::Map;
 use crate::raft::{RoleName, ServerId, Term, quorum};
-use crate::search::step::Gesture;
-use crate::sim::notation::{Shorthand, objections};
+use crate::search::step::SearchStep;
+use crate::sim::notation::{ServerShorthand, objections};
 
 /// The maximum number of assignments of leaders to terms that are tried.
 const TRIES: usize = 500;
@@ -21,21 +21,22 @@ const ENTRIES_MAX: usize = 60;
 /// Constructs a run from a new cluster to this state, or returns `None`. Servers that are down in the state
 /// are still running at the end of the steps.
 #[must_use]
-pub fn way(states: &[Shorthand]) -> Option<Vec<Gesture>> {
-    let asks = |state: &Shorthand| state.role == Some(RoleName::PreCandidate);
-    let long = |state: &Shorthand| state.entries.len() > ENTRIES_MAX || state.term.0 > ENTRIES_MAX as u64;
+pub fn construct_run(states: &[ServerShorthand]) -> Option<Vec<SearchStep>> {
+    let asks = |state: &ServerShorthand| state.role == Some(RoleName::PreCandidate);
+    let long =
+        |state: &ServerShorthand| state.entries.len() > ENTRIES_MAX || state.term.0 > ENTRIES_MAX as u64;
     if states.iter().any(|state| asks(state) || long(state)) || !objections(states).is_empty() {
         return None;
     }
 
-    let reigns = reigns(states);
+    let reigns = plan_terms(states);
     let mut leaders = Vec::new();
     let mut tries = TRIES;
-    share_out(states, &reigns, &mut leaders, &mut tries)
+    assign_leaders(states, &reigns, &mut leaders, &mut tries)
 }
 
 /// A term that must have had a leader, with that leader's logs.
-struct Reign {
+struct TermPlan {
     term: Term,
     /// The leader's log when it was elected, and after it appended the term's entries.
     before: Vec<Term>,
@@ -44,7 +45,7 @@ struct Reign {
     may_lead: Vec<ServerId>,
 }
 
-fn reigns(states: &[Shorthand]) -> Vec<Reign> {
+fn plan_terms(states: &[ServerShorthand]) -> Vec<TermPlan> {
     let mut whole: Map<Term, &[Term]> = Map::new();
     for state in states {
         for (end, term) in (1..).zip(&state.entries) {
@@ -58,7 +59,7 @@ fn reigns(states: &[Shorthand]) -> Vec<Reign> {
         whole.insert(leader.term, &leader.entries);
     }
 
-    let plan = |(term, whole): (Term, &[Term])| Reign {
+    let plan = |(term, whole): (Term, &[Term])| TermPlan {
         term,
         before: whole.iter().copied().filter(|entry| *entry < term).collect(),
         whole: whole.to_vec(),
@@ -67,15 +68,16 @@ fn reigns(states: &[Shorthand]) -> Vec<Reign> {
     whole.into_iter().map(plan).collect()
 }
 
-fn may_lead(states: &[Shorthand], term: Term, whole: &[Term]) -> Vec<ServerId> {
-    let leads = |state: &&Shorthand| state.role == Some(RoleName::Leader) && state.term == term;
+fn may_lead(states: &[ServerShorthand], term: Term, whole: &[Term]) -> Vec<ServerId> {
+    let leads = |state: &&ServerShorthand| state.role == Some(RoleName::Leader) && state.term == term;
     if let Some(leader) = states.iter().find(leads) {
         return vec![leader.server];
     }
 
-    let stands = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == term;
-    let may: Vec<&Shorthand> = states.iter().filter(|state| state.term >= term && !stands(state)).collect();
-    let mut servers: Vec<&Shorthand> = may.clone();
+    let stands = |state: &&ServerShorthand| state.role == Some(RoleName::Candidate) && state.term == term;
+    let may: Vec<&ServerShorthand> =
+        states.iter().filter(|state| state.term >= term && !stands(state)).collect();
+    let mut servers: Vec<&ServerShorthand> = may.clone();
     // Prefer servers that end with all entries of the term, and with no commitIndex that a restart would
     // lose.
     crate::collections::sort_by_key(&mut servers, |state| {
@@ -85,21 +87,21 @@ fn may_lead(states: &[Shorthand], term: Term, whole: &[Term]) -> Vec<ServerId> {
 }
 
 /// Assigns a leader to each remaining term by backtracking, and returns the first run that reaches the state.
-fn share_out(
-    states: &[Shorthand],
-    reigns: &[Reign],
+fn assign_leaders(
+    states: &[ServerShorthand],
+    reigns: &[TermPlan],
     leaders: &mut Vec<ServerId>,
     tries: &mut usize,
-) -> Option<Vec<Gesture>> {
+) -> Option<Vec<SearchStep>> {
     let Some(plan) = reigns.get(leaders.len()) else {
         *tries = tries.checked_sub(1)?;
-        let make = |late| Maker::new(states, reigns, leaders, late).make();
+        let make = |late| RunConstructor::new(states, reigns, leaders, late).construct();
         return make(false).or_else(|| make(true));
     };
 
     for &leader in &plan.may_lead {
         leaders.push(leader);
-        let way = share_out(states, reigns, leaders, tries);
+        let way = assign_leaders(states, reigns, leaders, tries);
         leaders.pop();
         if way.is_some() || *tries == 0 {
             return way;
@@ -109,33 +111,38 @@ fn share_out(
 }
 
 /// Constructs the run for one assignment of leaders to terms.
-struct Maker<'a> {
-    states: &'a [Shorthand],
-    reigns: &'a [Reign],
+struct RunConstructor<'a> {
+    states: &'a [ServerShorthand],
+    plans: &'a [TermPlan],
     leaders: &'a [ServerId],
     /// Whether servers receive their final logs as late as possible. A server with a shorter log can vote for
     /// more candidates.
     late: bool,
-    steps: Steps,
+    steps: ModelRunBuilder,
 }
 
-impl<'a> Maker<'a> {
-    fn new(states: &'a [Shorthand], reigns: &'a [Reign], leaders: &'a [ServerId], late: bool) -> Maker<'a> {
-        Maker { states, reigns, leaders, late, steps: Steps::new(states.len()) }
+impl<'a> RunConstructor<'a> {
+    fn new(
+        states: &'a [ServerShorthand],
+        reigns: &'a [TermPlan],
+        leaders: &'a [ServerId],
+        late: bool,
+    ) -> RunConstructor<'a> {
+        RunConstructor { states, plans: reigns, leaders, late, steps: ModelRunBuilder::new(states.len()) }
     }
 
-    fn make(mut self) -> Option<Vec<Gesture>> {
-        for (plan, &leader) in self.reigns.iter().zip(self.leaders) {
+    fn construct(mut self) -> Option<Vec<SearchStep>> {
+        for (plan, &leader) in self.plans.iter().zip(self.leaders) {
             self.elect(plan, leader)?;
-            self.rule(plan, leader)?;
+            self.replicate_term(plan, leader)?;
         }
         for state in self.states {
-            self.settle(state)?;
+            self.reach_final_role(state)?;
         }
-        self.states.iter().all(|state| self.is_there(state)).then_some(self.steps.done)
+        self.states.iter().all(|state| self.matches_target(state)).then_some(self.steps.done)
     }
 
-    fn is_there(&self, state: &Shorthand) -> bool {
+    fn matches_target(&self, state: &ServerShorthand) -> bool {
         let node = &self.steps.servers[state.server.slot()].node;
         let stays = node.term() == state.term && self.steps.log(state.server) == state.entries;
         stays && state.role.is_none_or(|role| node.role().name() == role && node.commit() == state.commit)
@@ -143,8 +150,8 @@ impl<'a> Maker<'a> {
 }
 
 // The steps within one term.
-impl Maker<'_> {
-    fn elect(&mut self, plan: &Reign, leader: ServerId) -> Option<()> {
+impl RunConstructor<'_> {
+    fn elect(&mut self, plan: &TermPlan, leader: ServerId) -> Option<()> {
         if self.steps.log(leader) != plan.before || self.steps.term(leader) >= plan.term {
             return None;
         }
@@ -156,9 +163,10 @@ impl Maker<'_> {
         if self.steps.role(leader) == RoleName::Leader || knows_much {
             self.steps.restart(leader);
         }
-        self.steps.stand(leader, plan.term);
+        self.steps.time_out_until(leader, plan.term);
 
-        let stood = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == plan.term;
+        let stood =
+            |state: &&ServerShorthand| state.role == Some(RoleName::Candidate) && state.term == plan.term;
         let others = self.states.iter().filter(|state| state.server != leader && state.term >= plan.term);
         let mut voters: Vec<ServerId> =
             others.filter(|state| !stood(state)).map(|state| state.server).collect();
@@ -172,29 +180,29 @@ impl Maker<'_> {
                 break;
             }
             if self.steps.term(voter) < plan.term {
-                self.steps.ask(leader, voter);
+                self.steps.exchange_rpc(leader, voter);
             }
         }
         (self.steps.role(leader) == RoleName::Leader).then_some(())
     }
 
     /// Appends the term's entries one by one, and replicates each prefix to the servers that need it.
-    fn rule(&mut self, plan: &Reign, leader: ServerId) -> Option<()> {
+    fn replicate_term(&mut self, plan: &TermPlan, leader: ServerId) -> Option<()> {
         for length in plan.before.len()..=plan.whole.len() {
             if length > plan.before.len() {
                 self.steps.request(leader);
             }
 
-            let learners = self.learners(plan, length);
+            let learners = self.servers_learning_commit(plan, length);
             if !learners.is_empty() {
                 self.commit_on_majority(plan, leader, length)?;
             }
-            for server in self.needing(plan, length) {
-                self.steps.give(leader, server, false)?;
+            for server in self.servers_needing_prefix(plan, length) {
+                self.steps.replicate_log(leader, server, false)?;
             }
             for server in learners.into_iter().filter(|server| *server != leader) {
-                self.steps.give(leader, server, false)?;
-                self.steps.ask(leader, server);
+                self.steps.replicate_log(leader, server, false)?;
+                self.steps.exchange_rpc(leader, server);
             }
         }
         Some(())
@@ -202,16 +210,17 @@ impl Maker<'_> {
 
     /// Returns the servers that need the leader's first `length` entries, as their final log or for a later
     /// election.
-    fn needing(&self, plan: &Reign, length: usize) -> Vec<ServerId> {
+    fn servers_needing_prefix(&self, plan: &TermPlan, length: usize) -> Vec<ServerId> {
         let is_last = |log: &[Term]| log.len() == length && log.last() == Some(&plan.term);
         let elected = |id: ServerId| {
-            let later = self.reigns.iter().zip(self.leaders).filter(|(later, _)| later.term > plan.term);
+            let later = self.plans.iter().zip(self.leaders).filter(|(later, _)| later.term > plan.term);
             let mut own = later.filter(|(_, leader)| **leader == id);
             own.any(|(later, _)| is_last(&later.before))
         };
-        let ends =
-            |state: &Shorthand| state.entries.len() == length && self.ends_in(state) == Some(plan.term);
-        let needs = |state: &&Shorthand| ends(state) || elected(state.server);
+        let ends = |state: &ServerShorthand| {
+            state.entries.len() == length && self.final_log_term(state) == Some(plan.term)
+        };
+        let needs = |state: &&ServerShorthand| ends(state) || elected(state.server);
 
         let leads =
             |id: ServerId| self.steps.role(id) == RoleName::Leader && self.steps.term(id) == plan.term;
@@ -220,39 +229,39 @@ impl Maker<'_> {
     }
 
     /// Returns the term in which a server receives its final log.
-    fn ends_in(&self, state: &Shorthand) -> Option<Term> {
-        let has = |plan: &&Reign| {
+    fn final_log_term(&self, state: &ServerShorthand) -> Option<Term> {
+        let has = |plan: &&TermPlan| {
             let length = state.entries.len();
             let gives = length > plan.before.len() || self.late && length == plan.before.len();
             gives && plan.term <= state.term && plan.whole.starts_with(&state.entries)
         };
-        self.reigns.iter().rev().find(has).map(|plan| plan.term)
+        self.plans.iter().rev().find(has).map(|plan| plan.term)
     }
 
     /// The servers that learn in this term that `length` entries are committed.
-    fn learners(&self, plan: &Reign, length: usize) -> Vec<ServerId> {
-        let learns = |state: &&Shorthand| {
+    fn servers_learning_commit(&self, plan: &TermPlan, length: usize) -> Vec<ServerId> {
+        let learns = |state: &&ServerShorthand| {
             let commit = state.commit.0 as usize;
             state.role.is_some()
                 && commit > 0
-                && self.committer(state) == Some((plan.term, commit))
+                && self.last_committed(state) == Some((plan.term, commit))
                 && commit == length
         };
         self.states.iter().filter(learns).map(|state| state.server).collect()
     }
 
     /// Returns the term and index of a server's last committed entry. The run commits it in that term.
-    fn committer(&self, state: &Shorthand) -> Option<(Term, usize)> {
+    fn last_committed(&self, state: &ServerShorthand) -> Option<(Term, usize)> {
         let commit = state.commit.0 as usize;
         Some((*state.entries.get(commit.checked_sub(1)?)?, commit))
     }
 
     /// Commits the first `length` entries, by replicating them to a majority of servers that have them in the
     /// final state.
-    fn commit_on_majority(&mut self, plan: &Reign, leader: ServerId, length: usize) -> Option<()> {
+    fn commit_on_majority(&mut self, plan: &TermPlan, leader: ServerId, length: usize) -> Option<()> {
         let part = &plan.whole[..length];
-        let has = |state: &&Shorthand| state.entries.starts_with(part) && state.term >= plan.term;
-        let mut holders: Vec<&Shorthand> = self.states.iter().filter(has).collect();
+        let has = |state: &&ServerShorthand| state.entries.starts_with(part) && state.term >= plan.term;
+        let mut holders: Vec<&ServerShorthand> = self.states.iter().filter(has).collect();
         // Prefer servers whose final commitIndex is exactly `length`: later they would learn a higher one.
         crate::collections::sort_by_key(&mut holders, |state| {
             (state.commit.0 as usize != length, state.entries.len())
@@ -262,13 +271,13 @@ impl Maker<'_> {
         let others: Vec<ServerId> =
             holders.iter().map(|state| state.server).filter(|id| *id != leader).collect();
         for server in others.into_iter().take(majority - 1) {
-            self.steps.give(leader, server, true)?;
+            self.steps.replicate_log(leader, server, true)?;
         }
         (self.steps.commit(leader) == length as u64).then_some(())
     }
 
     /// Brings a server to its final term and role.
-    fn settle(&mut self, state: &Shorthand) -> Option<()> {
+    fn reach_final_role(&mut self, state: &ServerShorthand) -> Option<()> {
         let id = state.server;
         let role = state.role.unwrap_or(RoleName::Follower);
         let forgets = state.role.is_some() && self.steps.commit(id) > state.commit.0;
@@ -279,10 +288,10 @@ impl Maker<'_> {
         }
 
         if self.steps.term(id) < state.term && role == RoleName::Follower {
-            self.be_told(id, state.term);
+            self.learn_term_from_candidate(id, state.term);
         }
         if self.steps.term(id) < state.term {
-            self.steps.stand(id, state.term);
+            self.steps.time_out_until(id, state.term);
         }
 
         if role == RoleName::Follower && self.steps.role(id) != RoleName::Follower && state.role.is_some() {
@@ -293,13 +302,13 @@ impl Maker<'_> {
 
     /// Raises a server's term through a RequestVote from a candidate of that term, if there is one. Unlike a
     /// timeout and restart, this keeps its commitIndex.
-    fn be_told(&mut self, id: ServerId, term: Term) {
-        let tells = |state: &&Shorthand| state.role == Some(RoleName::Candidate) && state.term == term;
+    fn learn_term_from_candidate(&mut self, id: ServerId, term: Term) {
+        let tells = |state: &&ServerShorthand| state.role == Some(RoleName::Candidate) && state.term == term;
         let Some(candidate) = self.states.iter().find(tells).map(|state| state.server) else { return };
-        self.steps.stand(candidate, term);
+        self.steps.time_out_until(candidate, term);
 
         let others = self.steps.servers.clone();
-        self.steps.ask(candidate, id);
+        self.steps.exchange_rpc(candidate, id);
         if self.steps.role(candidate) != RoleName::Candidate {
             // Undo the request: this vote would make the candidate win.
             self.steps.servers = others;

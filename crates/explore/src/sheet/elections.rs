@@ -1,16 +1,16 @@
 //! Computes which servers can win an election in a new term, and with whose votes (§5.4.1).
 
-use crate::check::outlook::recency;
-use crate::i18n::{Said, say};
+use crate::check::entry_fate::recency;
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{ServerId, ServerSet, quorum};
-use crate::sim::notation::{Pattern, ServerPattern};
+use crate::sim::notation::{ServerPattern, StatePattern};
 use serde::Serialize;
 
 /// Whether one server could win an election, and with whose votes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct Candidacy {
+pub struct CandidateOutlook {
     /// The candidate.
     pub server: ServerId,
     /// Whether the candidate can win; `None` if that depends on a log that the user omitted.
@@ -21,11 +21,11 @@ pub struct Candidacy {
     pub restarts: ServerSet,
 }
 
-pub(super) fn all(pattern: &Pattern) -> Vec<Candidacy> {
+pub(super) fn list_candidates(pattern: &StatePattern) -> Vec<CandidateOutlook> {
     pattern.servers.iter().map(|candidate| candidacy(&pattern.servers, candidate)).collect()
 }
 
-fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy {
+fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> CandidateOutlook {
     let grants = |voter: &ServerPattern| match (&voter.entries, &candidate.entries) {
         _ if voter.server == candidate.server => Some(true),
         (Some(own), Some(other)) => Some(recency(other) >= recency(own)),
@@ -41,7 +41,7 @@ fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy 
     let running = votes.minus(those(&|it| it.role.is_none()));
     let must_wait = is_majority(votes) && (!is_majority(running) || candidate.role.is_none());
 
-    Candidacy {
+    CandidateOutlook {
         server: candidate.server,
         can_win: (is_majority(votes) == is_majority(possible)).then(|| is_majority(votes)),
         votes,
@@ -49,9 +49,9 @@ fn candidacy(servers: &[ServerPattern], candidate: &ServerPattern) -> Candidacy 
     }
 }
 
-impl Candidacy {
-    pub(super) fn said(&self, servers: usize) -> Said {
-        let Candidacy { server, can_win, votes, restarts } = *self;
+impl CandidateOutlook {
+    pub(super) fn describe(&self, servers: usize) -> LocalizedText {
+        let CandidateOutlook { server, can_win, votes, restarts } = *self;
         let verdict = if restarts.is_empty() { super::verdict(can_win) } else { "later" };
         let count = votes.len();
         say!("sheet-candidate", verdict, server, votes, count, servers, restarts)

@@ -1,11 +1,11 @@
 //! Computes whether each log entry is sure to survive, may be overwritten, or can never be committed.
 
-use super::Candidacy;
-use crate::check::outlook::{EntryFate, Outlook};
+use super::CandidateOutlook;
+use crate::check::entry_fate::{ElectableLogs, EntryFate};
 use crate::collections::sort_by_key;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerSet, Term};
-use crate::sim::notation::{Pattern, Shorthand};
+use crate::sim::notation::{ServerShorthand, StatePattern};
 use serde::Serialize;
 
 /// The maximum number of combinations that are tried for the leaders' omitted terms.
@@ -25,7 +25,7 @@ pub struct EntryOutlook {
     pub fate: EntryFate,
 }
 
-pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
+pub(super) fn list_entries(pattern: &StatePattern) -> Vec<EntryOutlook> {
     let outlooks = outlooks(pattern);
     let fate = |index, term| {
         let fates = outlooks.iter().map(|outlook| outlook.fate(index, term));
@@ -54,7 +54,7 @@ pub(super) fn all(pattern: &Pattern) -> Vec<EntryOutlook> {
 
 /// Returns the entries' outlook for each choice of the omitted terms. Empty if a log is unknown, or if there
 /// are too many choices.
-fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
+fn outlooks(pattern: &StatePattern) -> Vec<ElectableLogs> {
     let (mut patterns, are_all) = pattern.with_leader_terms();
     if patterns.len() > 1 && pattern.objections().is_empty() {
         patterns.retain(|pattern| pattern.objections().is_empty());
@@ -64,20 +64,23 @@ fn outlooks(pattern: &Pattern) -> Vec<Outlook> {
     }
 
     // The lower a follower's term, the more leaders can repair it, so the two extremes bound all other choices.
-    let extremes = |pattern: &Pattern| {
-        let later = |(state, typed): (Shorthand, _)| match typed {
+    let extremes = |pattern: &StatePattern| {
+        let later = |(state, typed): (ServerShorthand, _)| match typed {
             Some(_) => state,
-            None => Shorthand { term: pattern.highest_term().next(), ..state },
+            None => ServerShorthand { term: pattern.highest_term().next(), ..state },
         };
         let typed = pattern.servers.iter().map(|server| server.term);
-        let latest: Vec<Shorthand> = pattern.filled().into_iter().zip(typed).map(later).collect();
-        [Outlook::of(&pattern.filled()), Outlook::of(&latest)]
+        let latest: Vec<ServerShorthand> = pattern.filled().into_iter().zip(typed).map(later).collect();
+        [ElectableLogs::of(&pattern.filled()), ElectableLogs::of(&latest)]
     };
     patterns.iter().flat_map(extremes).collect()
 }
 
 /// Returns a sentence for each range of entries with the same term, servers and fate.
-pub(super) fn said(entries: &[EntryOutlook], elections: &[Candidacy]) -> Vec<Said> {
+pub(super) fn describe_entries(
+    entries: &[EntryOutlook],
+    elections: &[CandidateOutlook],
+) -> Vec<LocalizedText> {
     let winners: ServerSet =
         elections.iter().filter(|it| it.can_win == Some(true)).map(|it| it.server).collect();
     let alike = |one: &EntryOutlook, other: &EntryOutlook| {
@@ -95,17 +98,17 @@ pub(super) fn said(entries: &[EntryOutlook], elections: &[Candidacy]) -> Vec<Sai
             EntryFate::Doomed => "doomed",
             _ => "unknown",
         };
-        let entries = range(first.index, last.index);
+        let entries = describe_range(first.index, last.index);
         say!("sheet-entry", entries, term = first.term, servers = first.servers, fate, with, against)
     };
 
     let firsts =
         entries.iter().enumerate().filter(|(at, one)| !entries[..*at].iter().any(|it| alike(one, it)));
-    let sentences: Vec<Said> = firsts.map(|(_, first)| sentence(first)).collect();
+    let sentences: Vec<LocalizedText> = firsts.map(|(_, first)| sentence(first)).collect();
     if sentences.is_empty() { vec![say!("sheet-no-entries")] } else { sentences }
 }
 
 /// Formats a range as “entry 3” or “entries 3–5”.
-pub(super) fn range(first: Index, last: Index) -> Said {
+pub(super) fn describe_range(first: Index, last: Index) -> LocalizedText {
     say!("sheet-range", first, last, several = first != last)
 }

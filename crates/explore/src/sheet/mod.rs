@@ -10,19 +10,22 @@ mod repair;
 mod run_builder;
 pub(crate) mod state_goal;
 
-pub use elections::Candidacy;
+pub use elections::CandidateOutlook;
 pub use entries::EntryOutlook;
-pub use repair::{Repair, Request};
+pub use repair::{LogRepair, RepairRequest};
 
-use crate::i18n::{DefaultNames, NameStyle, Said, say};
+use crate::i18n::{DefaultNames, LocalizedText, NameStyle, say};
 use crate::raft::Rules;
-use crate::search::breadth_first::{Search, search};
-use crate::search::replay::fresh;
-use crate::search::step::{Gesture, Grain};
-use crate::sim::notation::{Objection, Pattern, Shorthand};
-use reachability::{Answer, answer};
+use crate::search::breadth_first::{SearchConfig, search};
+use crate::search::replay::new_manual_run;
+use crate::search::step::{Granularity, SearchStep};
+use crate::sim::notation::{ServerShorthand, StatePattern, UnreachableReason};
+use reachability::{ReachabilityAnswer, check_reachability};
 use serde::Serialize;
-use state_goal::{arrive, crashed, search_for};
+use state_goal::{crashed, replay_to_state, search_for};
+
+#[doc(hidden)]
+pub use crate::compat::sheet::*;
 
 /// The limit of states for the search that is tried if no run can be constructed. It takes a few seconds.
 const STATES_MAX: u64 = 200_000;
@@ -42,28 +45,28 @@ pub struct AnswerSheet {
     /// Sentences about the values chosen for omitted ones, and about the servers' names.
     pub choices: Vec<String>,
     /// Whether each server could win an election.
-    pub elections: Vec<Candidacy>,
+    pub elections: Vec<CandidateOutlook>,
     /// Whether each entry is safe, sorted by term and then by index.
     pub entries: Vec<EntryOutlook>,
     /// What the leader of the latest term sends to each follower.
-    pub repairs: Vec<Repair>,
+    pub repairs: Vec<LogRepair>,
     /// The name that was typed for each server. The other fields say S1, S2 and so on.
     pub names: Vec<String>,
     #[serde(skip)]
-    pattern: Pattern,
+    pattern: StatePattern,
     /// The steps and objections before formatting, so that they can be shown with the typed names too.
     #[serde(skip)]
-    unformatted_steps: Vec<Said>,
+    unformatted_steps: Vec<LocalizedText>,
     #[serde(skip)]
-    unformatted_objections: Vec<Objection>,
+    unformatted_objections: Vec<UnreachableReason>,
 }
 
 /// A question of the sheet, and its answer in sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Section {
+pub struct SheetSection {
     /// The question.
-    pub question: Said,
+    pub question: LocalizedText,
     /// The sentences of the answer.
     pub answers: Vec<String>,
 }
@@ -71,16 +74,16 @@ pub struct Section {
 impl AnswerSheet {
     /// Computes the answers for a state that the user typed.
     #[must_use]
-    pub fn of(pattern: &Pattern) -> AnswerSheet {
+    pub fn of(pattern: &StatePattern) -> AnswerSheet {
         AnswerSheet::within(pattern, STATES_MAX)
     }
 
     /// Like [`AnswerSheet::of`], with another limit on the states that are searched for a run.
     #[must_use]
-    pub fn within(pattern: &Pattern, states_max: u64) -> AnswerSheet {
-        let Answer { state, steps, objections, choices, .. } = answer(pattern);
-        let steps = steps.or_else(|| objections.is_empty().then(|| searched(&state, states_max))?);
-        let steps = steps.and_then(|steps| in_words(&state, &steps));
+    pub fn within(pattern: &StatePattern, states_max: u64) -> AnswerSheet {
+        let ReachabilityAnswer { state, steps, objections, choices, .. } = check_reachability(pattern);
+        let steps = steps.or_else(|| objections.is_empty().then(|| search_for_steps(&state, states_max))?);
+        let steps = steps.and_then(|steps| describe_steps(&state, &steps));
 
         // The state may only be possible in a larger cluster.
         let pattern = &pattern.of_size(state.len() as u8).unwrap_or_else(|| pattern.clone());
@@ -90,9 +93,9 @@ impl AnswerSheet {
             steps: format_steps(steps.as_deref().unwrap_or_default(), &DefaultNames),
             objections: objections.iter().map(ToString::to_string).collect(),
             choices: choices.into_iter().map(String::from).collect(),
-            entries: if is_well_formed { entries::all(pattern) } else { Vec::new() },
-            repairs: if is_well_formed { repair::all(pattern, &state) } else { Vec::new() },
-            elections: elections::all(pattern),
+            entries: if is_well_formed { entries::list_entries(pattern) } else { Vec::new() },
+            repairs: if is_well_formed { repair::list_repairs(pattern, &state) } else { Vec::new() },
+            elections: elections::list_candidates(pattern),
             names: pattern.servers.iter().map(|server| server.label().into()).collect(),
             pattern: pattern.clone(),
             unformatted_steps: steps.unwrap_or_default(),
@@ -109,32 +112,35 @@ impl AnswerSheet {
     /// Returns the four questions with their answers, using the user's names for the servers. The run's steps
     /// are not included.
     #[must_use]
-    pub fn sections(&self) -> [Section; 4] {
+    pub fn sections(&self) -> [SheetSection; 4] {
         let verdict = say!("sheet-occurs", verdict = verdict(self.can_occur), steps = self.steps.len());
         let reasons =
             self.unformatted_objections.iter().map(|reason| self.pattern.describe_objection(reason));
         let occurs = [verdict.into()].into_iter().chain(reasons).chain(self.choices.clone()).collect();
 
-        let section = |question: &str, answers: Vec<Said>| {
+        let section = |question: &str, answers: Vec<LocalizedText>| {
             let answers =
                 if self.pattern.is_well_formed() { answers } else { vec![say!("sheet-no-such-log")] };
-            Section {
+            SheetSection {
                 question: say!("sheet-question", question),
                 answers: answers.iter().map(|answer| answer.format_with(&self.pattern)).collect(),
             }
         };
 
         [
-            Section { answers: occurs, ..section("occurs", Vec::new()) },
-            section("elections", self.elections.iter().map(|one| one.said(self.elections.len())).collect()),
-            section("entries", entries::said(&self.entries, &self.elections)),
-            section("repairs", repair::said(&self.repairs)),
+            SheetSection { answers: occurs, ..section("occurs", Vec::new()) },
+            section(
+                "elections",
+                self.elections.iter().map(|one| one.describe(self.elections.len())).collect(),
+            ),
+            section("entries", entries::describe_entries(&self.entries, &self.elections)),
+            section("repairs", repair::describe_repairs(&self.repairs)),
         ]
     }
 
     /// Returns a sentence with the assumptions behind the answers.
     #[must_use]
-    pub fn assumptions(&self) -> Said {
+    pub fn assumptions(&self) -> LocalizedText {
         say!("sheet-assumptions", servers = self.elections.len())
     }
 }
@@ -144,20 +150,20 @@ fn verdict(known: Option<bool>) -> &'static str {
     known.map_or("unknown", |yes| if yes { "yes" } else { "no" })
 }
 
-fn searched(state: &[Shorthand], states_max: u64) -> Option<Vec<Gesture>> {
-    let within = Search { states_max, threads: 1, ..search_for(state, Grain::Gesture).ok()? };
+fn search_for_steps(state: &[ServerShorthand], states_max: u64) -> Option<Vec<SearchStep>> {
+    let within = SearchConfig { states_max, threads: 1, ..search_for(state, Granularity::Gesture).ok()? };
     search(&within, |_| true).run
 }
 
 /// Describes each step. Returns `None` if the steps do not replay in the simulator.
-fn in_words(state: &[Shorthand], steps: &[Gesture]) -> Option<Vec<Said>> {
-    let start = fresh(state.len() as u8, Rules::ALL_ON).ok()?;
-    arrive(start, state, Grain::Gesture, steps, |_, _| {}).ok()?;
+fn describe_steps(state: &[ServerShorthand], steps: &[SearchStep]) -> Option<Vec<LocalizedText>> {
+    let start = new_manual_run(state.len() as u8, Rules::ALL_ON).ok()?;
+    replay_to_state(start, state, Granularity::Gesture, steps, |_, _| {}).ok()?;
 
     let crashes = crashed(state).map(|server| say!("goal-step-crash", server));
-    Some(steps.iter().map(Gesture::said).chain(crashes).collect())
+    Some(steps.iter().map(SearchStep::describe).chain(crashes).collect())
 }
 
-fn format_steps(steps: &[Said], names: &dyn NameStyle) -> Vec<String> {
+fn format_steps(steps: &[LocalizedText], names: &dyn NameStyle) -> Vec<String> {
     steps.iter().map(|step| format!("{}{}", step.format_with(names), say!("full-stop"))).collect()
 }

@@ -1,12 +1,12 @@
 //! Answers whether Raft can reach a state that the user typed. The page, the npm package and the command line
 //! all use it.
 
-use super::construct::way;
-use super::decide_logs::{Decision, decide};
-use crate::i18n::{Said, all, say};
+use super::construct::construct_run;
+use super::decide_logs::{ReachabilityVerdict, decide};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, Term};
-use crate::search::step::Gesture;
-use crate::sim::notation::{Objection, Pattern, Shorthand, objections};
+use crate::search::step::SearchStep;
+use crate::sim::notation::{ServerShorthand, StatePattern, UnreachableReason, objections};
 
 /// The maximum number of completions of a partial state that are tried, if its logs alone do not decide it.
 const CHOICES_MAX: usize = 12;
@@ -14,24 +14,25 @@ const CHOICES_MAX: usize = 12;
 /// Whether Raft can reach a typed state, with all rules on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Answer {
+pub struct ReachabilityAnswer {
     /// A complete state that matches the user's input: the one that `steps` lead to, or else the one to
     /// search for.
-    pub state: Vec<Shorthand>,
+    pub state: Vec<ServerShorthand>,
     /// The steps from a new cluster to `state`, if they could be constructed.
-    pub steps: Option<Vec<Gesture>>,
+    pub steps: Option<Vec<SearchStep>>,
     /// Reasons why the state is unreachable, whatever the omitted values are. If there are neither steps nor
     /// objections, only a search can decide.
-    pub objections: Vec<Objection>,
+    pub objections: Vec<UnreachableReason>,
     /// Sentences that say which values were chosen for the omitted ones.
-    pub choices: Vec<Said>,
+    pub choices: Vec<LocalizedText>,
 }
 
 /// Checks whether `pattern` is reachable, without a search over messages. Chooses values for the terms,
 /// commit indexes and servers that the user omitted.
 #[must_use]
-pub fn answer(pattern: &Pattern) -> Answer {
-    let mut choices: Vec<Said> = pattern.notes().iter().cloned().chain(names(pattern)).collect();
+pub fn check_reachability(pattern: &StatePattern) -> ReachabilityAnswer {
+    let mut choices: Vec<LocalizedText> =
+        pattern.notes().iter().cloned().chain(describe_names(pattern)).collect();
     let (state, steps, against) = match construct(pattern) {
         Ok((state, steps)) => (state, steps, None),
         Err(objections) => match in_larger_cluster(pattern) {
@@ -40,25 +41,25 @@ pub fn answer(pattern: &Pattern) -> Answer {
             }
             larger => {
                 choices.extend(larger.map(|(state, _)| say!("state-if-larger", servers = state.len())));
-                return Answer { state: pattern.filled(), steps: None, objections, choices };
+                return ReachabilityAnswer { state: pattern.filled(), steps: None, objections, choices };
             }
         },
     };
 
     let is_chosen = state != pattern.filled()
         || pattern.servers.iter().any(|server| server.term.is_none()) && pattern.highest_term() > Term(0);
-    let written = state.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
+    let written = state.iter().map(ServerShorthand::to_string).collect::<Vec<_>>().join(" / ");
     choices.extend(is_chosen.then(|| say!("state-chosen", state = written)));
     choices.extend(against.map(|why| {
         let why = pattern.describe_objection(&why);
         say!("state-part", servers = state.len(), typed = pattern.servers.len(), why)
     }));
 
-    Answer { state, steps, objections: Vec::new(), choices }
+    ReachabilityAnswer { state, steps, objections: Vec::new(), choices }
 }
 
 /// Returns a sentence that maps S1, S2 and so on to the user's names for the servers, if those differ.
-fn names(pattern: &Pattern) -> Option<Said> {
+fn describe_names(pattern: &StatePattern) -> Option<LocalizedText> {
     let renamed: Vec<String> = pattern
         .servers
         .iter()
@@ -69,24 +70,24 @@ fn names(pattern: &Pattern) -> Option<Said> {
 }
 
 /// A complete state that matches the pattern, and the steps to it if they could be constructed.
-type Construction = (Vec<Shorthand>, Option<Vec<Gesture>>);
+type ConstructedState = (Vec<ServerShorthand>, Option<Vec<SearchStep>>);
 
-fn construct(pattern: &Pattern) -> Result<Construction, Vec<Objection>> {
+fn construct(pattern: &StatePattern) -> Result<ConstructedState, Vec<UnreachableReason>> {
     let objections = pattern.objections();
     if !objections.is_empty() {
         return Err(objections);
     }
 
-    // Try [`way`] first: unlike `decide`, it can commit entries.
-    let by_way = |state: Vec<Shorthand>| way(&state).map(|steps| (state, Some(steps)));
+    // Try [`construct_run`] first: unlike `decide`, it can commit entries.
+    let by_way = |state: Vec<ServerShorthand>| construct_run(&state).map(|steps| (state, Some(steps)));
     if let Some(found) = by_way(pattern.filled()) {
         return Ok(found);
     }
 
     match decide(pattern) {
-        Decision::Reached(state, steps) => Ok((state, Some(steps))),
-        Decision::Impossible(objection) => Err(vec![objection]),
-        Decision::Open => Ok(completions(pattern)
+        ReachabilityVerdict::Reached(state, steps) => Ok((state, Some(steps))),
+        ReachabilityVerdict::Impossible(objection) => Err(vec![objection]),
+        ReachabilityVerdict::Undecided => Ok(completions(pattern)
             .take(CHOICES_MAX)
             .find_map(by_way)
             .unwrap_or_else(|| (completions(pattern).next().unwrap_or_else(|| pattern.filled()), None))),
@@ -95,7 +96,7 @@ fn construct(pattern: &Pattern) -> Result<Construction, Vec<Objection>> {
 
 /// Constructs a run in the smallest odd-sized cluster that has these servers and more. Returns `None` if
 /// every server's term was given, since such a state describes the whole cluster.
-fn in_larger_cluster(pattern: &Pattern) -> Option<(Vec<Shorthand>, Vec<Gesture>)> {
+fn in_larger_cluster(pattern: &StatePattern) -> Option<(Vec<ServerShorthand>, Vec<SearchStep>)> {
     let is_whole = pattern.servers.iter().all(|server| server.term.is_some());
     let sizes = (pattern.servers.len() as u8 + 1..=MAX_SERVERS).filter(|size| !is_whole && size % 2 == 1);
     // If the result only feeds a remark, try one size: large clusters are slow to search.
@@ -107,9 +108,9 @@ fn in_larger_cluster(pattern: &Pattern) -> Option<(Vec<Shorthand>, Vec<Gesture>)
 
 /// Returns complete states that match `pattern` and have no objection: first with the lowest possible terms,
 /// then with all servers in the latest term.
-fn completions(pattern: &Pattern) -> impl Iterator<Item = Vec<Shorthand>> {
+fn completions(pattern: &StatePattern) -> impl Iterator<Item = Vec<ServerShorthand>> {
     let committed = pattern.servers.iter().filter_map(|server| server.commit).max().unwrap_or_default();
-    let complete = move |pattern: &Pattern, later: u64| {
+    let complete = move |pattern: &StatePattern, later: u64| {
         let mut states = pattern.filled();
         let top = pattern.highest_term().0;
         for (state, typed) in states.iter_mut().zip(&pattern.servers) {

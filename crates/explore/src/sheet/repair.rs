@@ -1,11 +1,11 @@
 //! Simulates the AppendEntries with which a new leader repairs each follower's log (§5.3).
 
-use super::entries::range;
-use crate::i18n::{Said, say};
-use crate::raft::{AppendOutcome, Body, Index, RoleName, ServerId, Term};
-use crate::sim::notation::{Pattern, Shorthand};
-use crate::sim::{Action, Content, Endpoint, Setup};
-use crate::timeline::{Run, Start};
+use super::entries::describe_range;
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{AppendOutcome, Index, MessageBody, RoleName, ServerId, Term};
+use crate::sim::notation::{ServerShorthand, StatePattern};
+use crate::sim::{Action, Endpoint, PacketContent, Setup};
+use crate::timeline::{Run, StartState};
 use serde::Serialize;
 
 /// The maximum number of rejected requests that a sentence lists.
@@ -15,13 +15,13 @@ const LISTED_MAX: usize = 12;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct Repair {
+pub struct LogRepair {
     /// The leader.
     pub leader: ServerId,
     /// The follower.
     pub follower: ServerId,
     /// The AppendEntries, in order.
-    pub requests: Vec<Request>,
+    pub requests: Vec<RepairRequest>,
     /// Whether the follower has a later term, so that the leader steps down.
     pub deposes_leader: bool,
     /// How many entries the follower deletes.
@@ -34,7 +34,7 @@ pub struct Repair {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct Request {
+pub struct RepairRequest {
     /// The index of the entry before the new ones.
     pub prev_log_index: Index,
     /// The term of the entry before the new ones.
@@ -47,34 +47,39 @@ pub struct Request {
 
 /// Returns the repair of each follower whose log the user gave. `chosen` is a complete state, with a term for
 /// each leader.
-pub(super) fn all(pattern: &Pattern, chosen: &[Shorthand]) -> Vec<Repair> {
-    let is_typed = |state: &Shorthand| pattern.servers[state.server.slot()].entries.is_some();
+pub(super) fn list_repairs(pattern: &StatePattern, chosen: &[ServerShorthand]) -> Vec<LogRepair> {
+    let is_typed = |state: &ServerShorthand| pattern.servers[state.server.slot()].entries.is_some();
     let leaders = chosen.iter().filter(|state| state.role == Some(RoleName::Leader));
     let Some(leader) = leaders.max_by_key(|state| state.term).filter(|it| is_typed(it)) else {
         return Vec::new();
     };
 
-    let follower = |state: Shorthand| Shorthand { role: Some(RoleName::Follower), ..state };
-    let mut states: Vec<Shorthand> = pattern.filled().into_iter().map(follower).collect();
+    let follower = |state: ServerShorthand| ServerShorthand { role: Some(RoleName::Follower), ..state };
+    let mut states: Vec<ServerShorthand> = pattern.filled().into_iter().map(follower).collect();
     // If the leader's term was omitted, assume that it has just been elected, so no follower is ahead of it.
     let term = pattern.servers[leader.server.slot()].term.unwrap_or(pattern.highest_term().next());
-    states[leader.server.slot()] = Shorthand { term, ..leader.clone() };
-    let text = states.iter().map(Shorthand::to_string).collect::<Vec<_>>().join(" / ");
+    states[leader.server.slot()] = ServerShorthand { term, ..leader.clone() };
+    let text = states.iter().map(ServerShorthand::to_string).collect::<Vec<_>>().join(" / ");
 
     let followers = states.iter().filter(|state| state.server != leader.server && is_typed(state));
-    followers.filter_map(|follower| play(&text, states.len() as u8, leader, follower)).collect()
+    followers.filter_map(|follower| simulate_repair(&text, states.len() as u8, leader, follower)).collect()
 }
 
-fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> Option<Repair> {
+fn simulate_repair(
+    state: &str,
+    servers: u8,
+    leader: &ServerShorthand,
+    follower: &ServerShorthand,
+) -> Option<LogRepair> {
     let from = leader.server;
     let to = follower.server;
     let mut setup = Setup::new(servers, 1);
     setup.options.max_entries = setup.options.max_entries.max(leader.entries.len() as u32);
-    let mut run = Run::from_start(&setup, Start::State(state.into())).ok()?;
+    let mut run = Run::from_start(&setup, StartState::State(state.into())).ok()?;
     run.act(Action::Manual { on: true }).ok()?;
 
-    let mut requests: Vec<Request> = Vec::new();
-    let is_done = |last: &Request| last.success && last.end() == leader.entries.len() as u64;
+    let mut requests: Vec<RepairRequest> = Vec::new();
+    let is_done = |last: &RepairRequest| last.success && last.end() == leader.entries.len() as u64;
     let leads = |run: &Run| run.world().server(from).is_some_and(|it| it.node.is_leader());
     while leads(&run) && !requests.last().is_some_and(is_done) {
         if requests.len() > 2 * leader.entries.len() + 1 {
@@ -86,7 +91,7 @@ fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> O
     let log = run.world().server(to)?.node.log();
     let kept =
         (1..).zip(&follower.entries).take_while(|(index, term)| log.term_at(Index(*index)) == Some(**term));
-    Some(Repair {
+    Some(LogRepair {
         leader: from,
         follower: to,
         requests,
@@ -97,14 +102,14 @@ fn play(state: &str, servers: u8, leader: &Shorthand, follower: &Shorthand) -> O
 }
 
 /// Delivers the leader's next request and its reply.
-fn exchange(run: &mut Run, from: ServerId, to: ServerId) -> Option<Request> {
+fn exchange(run: &mut Run, from: ServerId, to: ServerId) -> Option<RepairRequest> {
     let request = deliver(run, from, to).or_else(|| {
         run.act(Action::Send { from, to, empty: false }).ok()?;
         deliver(run, from, to)
     });
-    let Body::AppendEntries { prev_index, prev_term, entries, .. } = request? else { return None };
-    let Body::AppendEntriesReply { outcome, .. } = deliver(run, to, from)? else { return None };
-    Some(Request {
+    let MessageBody::AppendEntries { prev_index, prev_term, entries, .. } = request? else { return None };
+    let MessageBody::AppendEntriesReply { outcome, .. } = deliver(run, to, from)? else { return None };
+    Some(RepairRequest {
         prev_log_index: prev_index,
         prev_log_term: prev_term,
         entries: entries.iter().map(|entry| entry.term).collect(),
@@ -113,15 +118,15 @@ fn exchange(run: &mut Run, from: ServerId, to: ServerId) -> Option<Request> {
 }
 
 /// Lets disks finish, and delivers the oldest message from one server to another.
-fn deliver(run: &mut Run, from: ServerId, to: ServerId) -> Option<Body> {
+fn deliver(run: &mut Run, from: ServerId, to: ServerId) -> Option<MessageBody> {
     run.run_until(run.world().now_us());
     let packet = run.world().network().between(Endpoint::Server(from), Endpoint::Server(to)).next()?;
-    let Content::Raft(message) = packet.content.clone() else { return None };
+    let PacketContent::Raft(message) = packet.content.clone() else { return None };
     run.act(Action::Deliver { message: packet.name }).ok()?;
     Some(message.body.clone())
 }
 
-impl Request {
+impl RepairRequest {
     /// Returns the index of the request's last entry.
     fn end(&self) -> u64 {
         self.prev_log_index.0 + self.entries.len() as u64
@@ -132,24 +137,24 @@ impl Request {
     }
 }
 
-pub(super) fn said(repairs: &[Repair]) -> Vec<Said> {
+pub(super) fn describe_repairs(repairs: &[LogRepair]) -> Vec<LocalizedText> {
     let Some(first) = repairs.first() else { return vec![say!("sheet-no-leader", server = "S1")] };
     [say!("sheet-repairs", leader = first.leader)]
         .into_iter()
-        .chain(repairs.iter().map(Repair::said))
+        .chain(repairs.iter().map(LogRepair::describe))
         .collect()
 }
 
-impl Repair {
-    fn said(&self) -> Said {
-        let Repair { leader, follower, deleted, surplus, .. } = *self;
+impl LogRepair {
+    fn describe(&self) -> LocalizedText {
+        let LogRepair { leader, follower, deleted, surplus, .. } = *self;
         let (Some(accepted), Some(last)) = (self.requests.iter().find(|it| it.success), self.requests.last())
         else {
             return say!("sheet-deposed", leader, follower);
         };
 
         let mut rejected: Vec<String> =
-            self.requests.iter().filter(|it| !it.success).map(Request::previous).collect();
+            self.requests.iter().filter(|it| !it.success).map(RepairRequest::previous).collect();
         let rejections = rejected.len();
         if rejections > LISTED_MAX {
             rejected.splice(LISTED_MAX / 2..rejections - 2, ["…".to_owned()]);
@@ -157,7 +162,7 @@ impl Repair {
 
         let has_entries = !accepted.entries.is_empty();
         let rejected = rejected.join(", ");
-        let entries = range(accepted.prev_log_index.next(), Index(last.end()));
+        let entries = describe_range(accepted.prev_log_index.next(), Index(last.end()));
         let accepted = accepted.previous();
         say!("sheet-repair", follower, rejections, rejected, accepted, has_entries, entries, deleted, surplus)
     }

@@ -3,12 +3,12 @@
 use crate::check::goal::{GOAL_MAX, Goal};
 use crate::i18n::say;
 use crate::raft::{Index, RoleName, ServerId};
-use crate::search::breadth_first::Search;
-use crate::search::model::Bounds;
-use crate::search::replay::{ReplayError, replay};
-use crate::search::step::{Gesture, Grain};
+use crate::search::breadth_first::SearchConfig;
+use crate::search::model::SearchBounds;
+use crate::search::replay::{StepReplayError, replay};
+use crate::search::step::{Granularity, SearchStep};
 use crate::sim::Action;
-use crate::sim::notation::{Shorthand, write_terms};
+use crate::sim::notation::{ServerShorthand, write_terms};
 use crate::timeline::Run;
 
 /// Returns a goal that holds when the cluster is in the given state. For a crashed server it requires only
@@ -16,7 +16,7 @@ use crate::timeline::Run;
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
-pub fn goal_of(states: &[Shorthand]) -> Result<Goal, String> {
+pub fn goal_of(states: &[ServerShorthand]) -> Result<Goal, String> {
     if let Some(asks) = states.iter().find(|state| state.role == Some(RoleName::PreCandidate)) {
         let server = asks.server;
         return Err(say!("goal-no-pre-vote", server).into());
@@ -30,11 +30,11 @@ pub fn goal_of(states: &[Shorthand]) -> Result<Goal, String> {
     if text.len() > GOAL_MAX {
         return Err(say!("goal-logs-too-long").into());
     }
-    text.parse().map_err(|error: crate::check::goal::GoalError| error.to_string())
+    text.parse().map_err(|error: crate::check::goal::GoalParseError| error.to_string())
 }
 
-fn condition(state: &Shorthand) -> String {
-    let Shorthand { server, role, term, entries, commit, .. } = state;
+fn condition(state: &ServerShorthand) -> String {
+    let ServerShorthand { server, role, term, entries, commit, .. } = state;
     let log = if entries.is_empty() { "empty".to_owned() } else { write_terms(entries) };
     let stays = format!("term({server}) = {term} and log({server}) = {log}");
     match role {
@@ -55,13 +55,13 @@ fn role_word(role: RoleName) -> &'static str {
 }
 
 /// Returns the servers that are down in this state.
-pub fn crashed(states: &[Shorthand]) -> impl Iterator<Item = ServerId> {
+pub fn crashed(states: &[ServerShorthand]) -> impl Iterator<Item = ServerId> {
     states.iter().filter(|state| state.role.is_none()).map(|state| state.server)
 }
 
 /// Returns the highest term, and the length of the longest log.
 #[must_use]
-pub fn extent(states: &[Shorthand]) -> (u64, u64) {
+pub fn extent(states: &[ServerShorthand]) -> (u64, u64) {
     let term = states.iter().map(|state| state.term.0).max().unwrap_or(0);
     let index = states.iter().map(|state| Index(state.entries.len() as u64)).max().unwrap_or_default();
     (term, index.0)
@@ -71,10 +71,10 @@ pub fn extent(states: &[Shorthand]) -> (u64, u64) {
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
-pub fn search_for(states: &[Shorthand], grain: Grain) -> Result<Search, String> {
+pub fn search_for(states: &[ServerShorthand], grain: Granularity) -> Result<SearchConfig, String> {
     let (term_max, log_max) = extent(states);
-    let bounds = Bounds { term_max, log_max, ..Bounds::of(grain) };
-    Ok(Search { bounds, ..Search::new(states.len() as u8, grain, goal_of(states)?) })
+    let bounds = SearchBounds { term_max, log_max, ..SearchBounds::of(grain) };
+    Ok(SearchConfig { bounds, ..SearchConfig::new(states.len() as u8, grain, goal_of(states)?) })
 }
 
 /// Replays `steps` in the simulator from `start`, and then crashes the servers that are down in `states`.
@@ -82,17 +82,17 @@ pub fn search_for(states: &[Shorthand], grain: Grain) -> Result<Search, String> 
 ///
 /// # Errors
 /// If a step is not possible from `start`.
-pub fn arrive(
+pub fn replay_to_state(
     start: Run,
-    states: &[Shorthand],
-    grain: Grain,
-    steps: &[Gesture],
+    states: &[ServerShorthand],
+    grain: Granularity,
+    steps: &[SearchStep],
     mut then: impl FnMut(&Run, &str),
-) -> Result<Run, ReplayError> {
+) -> Result<Run, StepReplayError> {
     let mut words = steps.iter().map(ToString::to_string);
     let mut run = replay(start, grain, steps, |run| then(run, &words.next().unwrap_or_default()))?;
     for server in crashed(states) {
-        run.act(Action::Crash { server }).map_err(ReplayError::Refused)?;
+        run.act(Action::Crash { server }).map_err(StepReplayError::Refused)?;
         then(&run, &say!("goal-step-crash", server).to_string());
     }
     Ok(run)

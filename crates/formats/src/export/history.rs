@@ -7,73 +7,76 @@
 //! - Reads in mode [`ReadMode::Local`] are left out, since that mode guarantees nothing.
 //! - Events within one microsecond, as in manual mode, get increasing times to preserve their order.
 
-use super::{Listener, Moment};
-use crate::check::history::{self, Done, Operation};
+use super::{ReplayListener, ReplayedEvent};
+use crate::check::history::{self, HistoryOperation, OperationReturn};
 use crate::collections::Map;
 use crate::kv::Op;
 use crate::raft::ReadMode;
-use crate::sim::{Action, Client, ClientId, Event, Finished, Outcome, What, World};
+use crate::sim::{Action, Client, ClientId, Event, EventKind, FinishedRequest, RequestOutcome, World};
 use crate::timeline::Recording;
 use std::io::{self, Write};
 
+#[doc(hidden)]
+pub use crate::compat::export_history::*;
+
 /// Streams the client history of a replayed run as JSON.
 #[derive(Debug)]
-pub struct History<W> {
+pub struct HistoryExporter<W> {
     out: W,
     begun: bool,
     /// The earliest timestamp that the next call or return may get.
     next_us: u64,
     /// The outstanding operation of each client.
-    open: Map<ClientId, Open>,
+    open: Map<ClientId, OutstandingOperation>,
 }
 
 /// An operation whose client still waits for the answer.
 #[derive(Debug)]
-struct Open {
+struct OutstandingOperation {
     /// `None` if the operation is left out of the history.
-    operation: Option<Operation>,
+    operation: Option<HistoryOperation>,
     /// The number of attempts that got no answer.
     unanswered: u32,
 }
 
-impl<W: Write> History<W> {
+impl<W: Write> HistoryExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W) -> History<W> {
-        History { out, begun: false, next_us: 0, open: Map::new() }
+    pub fn new(out: W) -> HistoryExporter<W> {
+        HistoryExporter { out, begun: false, next_us: 0, open: Map::new() }
     }
 
-    fn write(&mut self, operation: &Operation) -> io::Result<()> {
+    fn write(&mut self, operation: &HistoryOperation) -> io::Result<()> {
         self.out.write_all(if self.begun { b",\n " } else { b"[" })?;
         self.begun = true;
         self.out.write_all(&serde_json::to_vec(operation)?)
     }
 
     /// Writes a finished operation, unless it is known to have had no effect.
-    fn finish(&mut self, finished: &Finished, at_us: u64) -> io::Result<()> {
+    fn finish(&mut self, finished: &FinishedRequest, at_us: u64) -> io::Result<()> {
         self.next_us = at_us + 1;
         let open = self.open.remove(&finished.client);
         let Some(operation) = open.and_then(|open| open.operation) else { return Ok(()) };
         let done = match &finished.outcome {
-            Outcome::Done(output) => Some(Done { at_us, answer: output.clone().into() }),
-            Outcome::Unknown => None,
-            Outcome::Failed => return Ok(()),
+            RequestOutcome::Done(output) => Some(OperationReturn { at_us, answer: output.clone().into() }),
+            RequestOutcome::Unknown => None,
+            RequestOutcome::Failed => return Ok(()),
         };
-        self.write(&Operation { done, ..operation })
+        self.write(&HistoryOperation { done, ..operation })
     }
 
     /// Records a client's new operation, or a retry of its outstanding one.
-    fn look(&mut self, client: &Client, at_us: u64) -> io::Result<()> {
+    fn observe_client(&mut self, client: &Client, at_us: u64) -> io::Result<()> {
         let Some(call) = &client.call else { return Ok(()) };
         let Some(open) = self.open.get_mut(&client.id) else {
             self.next_us = at_us + 1;
             let promised = is_about_a_key(&call.op) && call.mode != ReadMode::Local;
-            let operation = promised.then(|| Operation {
+            let operation = promised.then(|| HistoryOperation {
                 client: u32::from(client.id.0),
                 op: call.op.clone(),
                 call_us: at_us,
                 done: None,
             });
-            self.open.insert(client.id, Open { operation, unanswered: call.unanswered });
+            self.open.insert(client.id, OutstandingOperation { operation, unanswered: call.unanswered });
             return Ok(());
         };
 
@@ -82,7 +85,7 @@ impl<W: Write> History<W> {
         let once = call.session || matches!(call.op, Op::Get { .. });
         match &open.operation {
             Some(operation) if again && !once => {
-                let unanswered = Operation { client: 0, ..operation.clone() };
+                let unanswered = HistoryOperation { client: 0, ..operation.clone() };
                 self.write(&unanswered)
             }
             _ => Ok(()),
@@ -90,7 +93,7 @@ impl<W: Write> History<W> {
     }
 }
 
-impl<W: Write> Listener for History<W> {
+impl<W: Write> ReplayListener for HistoryExporter<W> {
     fn remembers(&self) -> usize {
         0
     }
@@ -99,16 +102,16 @@ impl<W: Write> Listener for History<W> {
         Ok(())
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let at_us = moment.event.at_us.max(self.next_us);
         if let Some(op) = proposed(moment.event) {
             self.next_us = at_us + 1;
-            self.write(&Operation { client: 0, op: op.clone(), call_us: at_us, done: None })?;
+            self.write(&HistoryOperation { client: 0, op: op.clone(), call_us: at_us, done: None })?;
         }
         if let Some(finished) = &moment.event.finished {
             self.finish(finished, at_us)?;
         }
-        moment.world.clients().iter().try_for_each(|client| self.look(client, at_us))
+        moment.world.clients().iter().try_for_each(|client| self.observe_client(client, at_us))
     }
 
     fn end(&mut self, _: &World) -> io::Result<()> {
@@ -122,19 +125,19 @@ impl<W: Write> Listener for History<W> {
 
 /// Collects the whole history and passes it to a callback at the end, for formats that can't be streamed.
 #[derive(Debug)]
-pub struct Whole<F> {
-    history: History<Vec<u8>>,
+pub struct BufferedHistoryExporter<F> {
+    history: HistoryExporter<Vec<u8>>,
     hand_over: Option<F>,
 }
 
-impl<F: FnOnce(&history::History) -> io::Result<()>> Whole<F> {
+impl<F: FnOnce(&history::ClientHistory) -> io::Result<()>> BufferedHistoryExporter<F> {
     /// Creates an exporter that calls `hand_over` with the complete history.
-    pub fn new(hand_over: F) -> Whole<F> {
-        Whole { history: History::new(Vec::new()), hand_over: Some(hand_over) }
+    pub fn new(hand_over: F) -> BufferedHistoryExporter<F> {
+        BufferedHistoryExporter { history: HistoryExporter::new(Vec::new()), hand_over: Some(hand_over) }
     }
 }
 
-impl<F: FnOnce(&history::History) -> io::Result<()>> Listener for Whole<F> {
+impl<F: FnOnce(&history::ClientHistory) -> io::Result<()>> ReplayListener for BufferedHistoryExporter<F> {
     fn remembers(&self) -> usize {
         0
     }
@@ -143,14 +146,14 @@ impl<F: FnOnce(&history::History) -> io::Result<()>> Listener for Whole<F> {
         self.history.begin(recording, world)
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         self.history.hear(moment)
     }
 
     fn end(&mut self, world: &World) -> io::Result<()> {
         self.history.end(world)?;
         let text = String::from_utf8_lossy(&self.history.out);
-        let history = history::History::parse(&text).map_err(io::Error::other)?;
+        let history = history::ClientHistory::parse(&text).map_err(io::Error::other)?;
         self.hand_over.take().map_or(Ok(()), |hand_over| hand_over(&history))
     }
 }
@@ -158,7 +161,7 @@ impl<F: FnOnce(&history::History) -> io::Result<()>> Listener for Whole<F> {
 /// Returns the command of an event that proposed it directly to a server, with no client waiting.
 fn proposed(event: &Event) -> Option<&Op> {
     match &event.what {
-        What::Acted { action: Action::Propose { op, .. }, refused: None } => Some(op),
+        EventKind::Acted { action: Action::Propose { op, .. }, refused: None } => Some(op),
         _ => None,
     }
     .filter(|op| is_about_a_key(op))

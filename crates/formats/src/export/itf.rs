@@ -7,14 +7,17 @@
 //! The same states in TLC's own JSON, as `-dumpTrace json` writes them (`_JsonTrace.tla` in tlaplus/tlaplus), are for modules that
 //! read them with `JsonDeserialize`.
 
-use super::{Listener, Moment};
+use super::{ReplayListener, ReplayedEvent};
 use crate::i18n::say;
-use crate::kv::Command;
+use crate::kv::KvCommand;
 use crate::raft::{Entry, Payload, Role, RoleName, ServerId, ServerSet};
-use crate::sim::{Brief, EventId, Server, World};
+use crate::sim::{EventId, Server, ServerSummary, World};
 use crate::timeline::Recording;
 use serde_json::{Value, json};
 use std::io::{self, Write};
+
+#[doc(hidden)]
+pub use crate::compat::export_itf::*;
 
 /// The variables of `raft.tla`, in the order of their declaration.
 const VARIABLES: [&str; 9] = [
@@ -31,7 +34,7 @@ const VARIABLES: [&str; 9] = [
 
 /// The JSON notation for TLA+ values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Notation {
+pub enum StateTraceNotation {
     /// Apalache's Informal Trace Format.
     Itf,
     /// TLC's notation, in which sets and functions look like sequences and records.
@@ -40,26 +43,26 @@ pub enum Notation {
 
 /// Streams the states of a replayed run as TLA+ variables.
 #[derive(Debug)]
-pub struct Itf<W> {
+pub struct ItfExporter<W> {
     out: W,
-    notation: Notation,
+    notation: StateTraceNotation,
     states: u64,
     /// Each server's last summary, and its values in the order of [`VARIABLES`].
-    servers: Vec<(Brief, [Value; 9])>,
+    servers: Vec<(ServerSummary, [Value; 9])>,
 }
 
-impl<W: Write> Itf<W> {
+impl<W: Write> ItfExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W, notation: Notation) -> Itf<W> {
-        Itf { out, notation, states: 0, servers: Vec::new() }
+    pub fn new(out: W, notation: StateTraceNotation) -> ItfExporter<W> {
+        ItfExporter { out, notation, states: 0, servers: Vec::new() }
     }
 
-    fn state(&mut self, after: Option<EventId>, at_us: u64) -> io::Result<()> {
+    fn write_state(&mut self, after: Option<EventId>, at_us: u64) -> io::Result<()> {
         if self.states > 0 {
             self.out.write_all(b",\n")?;
         }
-        if self.notation == Notation::Tlc {
-            return self.state_for_tlc();
+        if self.notation == StateTraceNotation::Tlc {
+            return self.write_tlc_state();
         }
 
         let meta = json!({ "index": self.states, "event": after, "atUs": at_us });
@@ -76,11 +79,11 @@ impl<W: Write> Itf<W> {
     }
 
     /// Writes the current state in TLC's notation, which numbers states from 1.
-    fn state_for_tlc(&mut self) -> io::Result<()> {
+    fn write_tlc_state(&mut self) -> io::Result<()> {
         self.states += 1;
         let of_all = |place: usize| -> Value {
             let servers = ServerId::first(self.servers.len() as u8).zip(&self.servers);
-            servers.map(|(id, (_, values))| (id.to_string(), plain(&values[place]))).collect()
+            servers.map(|(id, (_, values))| (id.to_string(), to_tlc_notation(&values[place]))).collect()
         };
         let variables: Value =
             VARIABLES.iter().enumerate().map(|(place, name)| (name.to_string(), of_all(place))).collect();
@@ -88,10 +91,10 @@ impl<W: Write> Itf<W> {
     }
 
     /// Updates the variables from `world`. Returns whether any changed.
-    fn follow(&mut self, world: &World) -> bool {
+    fn update_variables(&mut self, world: &World) -> bool {
         let mut changed = false;
         for server in world.servers() {
-            let brief = server.brief();
+            let brief = server.summary();
             match self.servers.get_mut(server.node.id().slot()) {
                 None => self.servers.push((brief, values(server, world))),
                 Some(known) if known.0 != brief || brief.role != RoleName::Follower => {
@@ -119,18 +122,21 @@ fn set(servers: ServerSet) -> Value {
 }
 
 /// Converts an ITF value to TLC's notation.
-fn plain(value: &Value) -> Value {
+fn to_tlc_notation(value: &Value) -> Value {
     let Value::Object(fields) = value else {
-        return value.as_array().map_or_else(|| value.clone(), |items| items.iter().map(plain).collect());
+        return value
+            .as_array()
+            .map_or_else(|| value.clone(), |items| items.iter().map(to_tlc_notation).collect());
     };
     match fields.iter().next().map(|(name, value)| (name.as_str(), value)) {
         Some(("#bigint", Value::String(digits))) => digits.parse::<u64>().map_or(Value::Null, Value::from),
-        Some(("#set", items)) => plain(items),
+        Some(("#set", items)) => to_tlc_notation(items),
         Some(("#map", Value::Array(pairs))) => {
-            let pair = |pair: &Value| Some((pair.get(0)?.as_str()?.to_string(), plain(pair.get(1)?)));
+            let pair =
+                |pair: &Value| Some((pair.get(0)?.as_str()?.to_string(), to_tlc_notation(pair.get(1)?)));
             pairs.iter().filter_map(pair).collect()
         }
-        _ => fields.iter().map(|(name, value)| (name.clone(), plain(value))).collect(),
+        _ => fields.iter().map(|(name, value)| (name.clone(), to_tlc_notation(value))).collect(),
     }
 }
 
@@ -139,7 +145,7 @@ fn entry(entry: &Entry) -> Value {
         Payload::Noop => say!("format-noop").to_string(),
         Payload::Configuration(configuration) => configuration.said().to_string(),
         Payload::Command(bytes) => {
-            Command::decode(bytes).map_or_else(String::new, |command| command.op.to_string())
+            KvCommand::decode(bytes).map_or_else(String::new, |command| command.op.to_string())
         }
     };
     json!({ "term": number(entry.term.0), "value": value })
@@ -176,17 +182,17 @@ fn values(server: &Server, world: &World) -> [Value; 9] {
     ]
 }
 
-impl<W: Write> Listener for Itf<W> {
+impl<W: Write> ReplayListener for ItfExporter<W> {
     fn remembers(&self) -> usize {
         0
     }
 
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
-        if self.notation == Notation::Tlc {
+        if self.notation == StateTraceNotation::Tlc {
             // The list of actions stays empty, since Wavetank's events have no TLA+ names.
             self.out.write_all(b"{\"counterexample\":{\"action\":[],\"state\":[\n")?;
-            self.follow(world);
-            return self.state(None, 0);
+            self.update_variables(world);
+            return self.write_state(None, 0);
         }
 
         let meta = json!({
@@ -200,18 +206,18 @@ impl<W: Write> Listener for Itf<W> {
             "{{\"#meta\":{meta},\n\"params\":[],\"vars\":{},\n\"states\":[\n",
             json!(VARIABLES)
         )?;
-        self.follow(world);
-        self.state(None, 0)
+        self.update_variables(world);
+        self.write_state(None, 0)
     }
 
-    fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
-        if self.follow(world) { self.state(Some(event.id), event.at_us) } else { Ok(()) }
+    fn hear(&mut self, ReplayedEvent { world, event, .. }: ReplayedEvent) -> io::Result<()> {
+        if self.update_variables(world) { self.write_state(Some(event.id), event.at_us) } else { Ok(()) }
     }
 
     fn end(&mut self, _: &World) -> io::Result<()> {
         match self.notation {
-            Notation::Itf => self.out.write_all(b"\n]}\n"),
-            Notation::Tlc => writeln!(self.out, "\n]}},\"vars\":{}}}", json!(VARIABLES)),
+            StateTraceNotation::Itf => self.out.write_all(b"\n]}\n"),
+            StateTraceNotation::Tlc => writeln!(self.out, "\n]}},\"vars\":{}}}", json!(VARIABLES)),
         }
     }
 }

@@ -5,10 +5,10 @@
 //! out and listed in a leading comment. A failed compare-and-set is `:fail`, which only means that it changed
 //! nothing.
 
-use super::calls::{Moment, in_order, known};
-use crate::check::history::{Answer, History};
+use super::history_events::{CallOrReturn, ordered_events, supported_operations};
+use crate::check::history::{ClientHistory, OperationResult};
 use crate::i18n::{all, say};
-use crate::kv::{Op, Output};
+use crate::kv::{KvOutput, Op};
 use std::collections::HashMap;
 use std::io::{self, Write};
 
@@ -16,8 +16,9 @@ use std::io::{self, Write};
 ///
 /// # Errors
 /// When writing to `out` fails.
-pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
-    let (operations, left_out) = known(history, |op| !matches!(op, Op::Append { .. } | Op::Increment { .. }));
+pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<()> {
+    let (operations, left_out) =
+        supported_operations(history, |op| !matches!(op, Op::Append { .. } | Op::Increment { .. }));
     if !left_out.is_empty() {
         let line = String::from(say!("format-keys-left-out", keys = all(left_out)));
         writeln!(out, "; {}", line.replace(char::is_control, " "))?;
@@ -29,7 +30,7 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
     let mut processes = HashMap::new();
     let mut next = u64::from(clients) + 1;
     let mut process_of = vec![0; operations.len()];
-    for (index, (at_us, moment, at)) in in_order(&operations).into_iter().enumerate() {
+    for (index, (at_us, moment, at)) in ordered_events(&operations).into_iter().enumerate() {
         let operation = operations[at];
         let answer = operation.done.as_ref().map(|done| &done.answer);
         let mut fresh = || {
@@ -37,37 +38,39 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
             next - 1
         };
         let kind = match moment {
-            Moment::Call => {
+            CallOrReturn::Call => {
                 process_of[at] = match operation.client {
                     0 => fresh(),
                     client => *processes.entry(client).or_insert(u64::from(client)),
                 };
                 "invoke"
             }
-            Moment::Return => match answer {
+            CallOrReturn::Return => match answer {
                 None => {
                     if operation.client != 0 {
                         processes.insert(operation.client, fresh());
                     }
                     "info"
                 }
-                Some(Answer::Mismatch | Answer::Output(Output::Cas { swapped: false, .. })) => "fail",
+                Some(
+                    OperationResult::Mismatch | OperationResult::Output(KvOutput::Cas { swapped: false, .. }),
+                ) => "fail",
                 Some(_) => "ok",
             },
         };
 
         let told = match answer {
-            Some(Answer::Output(Output::Value(value))) if kind == "ok" => value.as_deref(),
+            Some(OperationResult::Output(KvOutput::Value(value))) if kind == "ok" => value.as_deref(),
             _ => None,
         };
-        let key = text(Some(operation.op.key().unwrap_or_default()));
+        let key = edn_string(Some(operation.op.key().unwrap_or_default()));
         let (f, value) = match &operation.op {
-            Op::Put { value, .. } | Op::Set { value } => ("write", text(Some(value))),
-            Op::Delete { .. } => ("write", text(None)),
+            Op::Put { value, .. } | Op::Set { value } => ("write", edn_string(Some(value))),
+            Op::Delete { .. } => ("write", edn_string(None)),
             Op::Cas { expect, value, .. } => {
-                ("cas", format!("[{} {}]", text(expect.as_deref()), text(Some(value))))
+                ("cas", format!("[{} {}]", edn_string(expect.as_deref()), edn_string(Some(value))))
             }
-            _ => ("read", text(told)),
+            _ => ("read", edn_string(told)),
         };
 
         let process = process_of[at];
@@ -81,7 +84,7 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<()> {
 }
 
 /// Formats an EDN string literal, or `nil`.
-fn text(text: Option<&str>) -> String {
+fn edn_string(text: Option<&str>) -> String {
     let Some(text) = text else { return "nil".into() };
     let mut quoted = String::from("\"");
     for letter in text.chars() {

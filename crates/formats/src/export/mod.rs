@@ -1,46 +1,51 @@
 //! Exports a run for other programs: as a [`trace`], for checkers of specifications ([`etcd`], [`itf`],
 //! [`tla`]), as a client history ([`history`], [`jepsen`], [`porcupine`]), or as a diagram ([`shiviz`],
 //! [`perfetto`], [`sequence`]). `docs/formats.md` describes the output. **A new format needs a file of its
-//! own, and a variant of [`Form`].**
+//! own, and a variant of [`ExportFormat`].**
 //!
 //! **An export is a replay of the recording**, written event by event, so a long run needs no more memory
 //! than a short one.
 
-mod calls;
-mod durable;
+mod diagram_labels;
+mod durable_steps;
 pub mod etcd;
 pub mod history;
+mod history_events;
 pub mod itf;
 pub mod jepsen;
-mod labels;
 pub mod perfetto;
+mod plain_text;
 pub mod porcupine;
 pub mod sequence;
 pub mod shiviz;
 pub mod tla;
 pub mod trace;
-mod wire;
-mod words;
+mod trace_schema;
 
-pub use crate::timeline::tell::{Listener, Moment, TellError, Told, tell};
-pub use words::{Telling, in_words};
+pub use crate::timeline::event_replay::{
+    EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into,
+};
+pub use plain_text::{TextExporter, describe_event};
 
 use crate::check::history as clients;
-use crate::explain::Filter;
-use crate::i18n::{Said, say};
+use crate::explain::EventFilter;
+use crate::i18n::{LocalizedText, say};
 use crate::timeline::Recording;
-use history::Whole;
-use itf::{Itf, Notation};
-use sequence::{Dialect, LINES_MAX, Sequence};
+use history::BufferedHistoryExporter;
+use itf::{ItfExporter, StateTraceNotation};
+use sequence::{DiagramDialect, LINES_MAX, SequenceDiagramExporter};
 use serde::{Deserialize, Serialize};
 use std::io::Write;
+
+#[doc(hidden)]
+pub use crate::compat::export::*;
 
 /// A format in which a run can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Form {
+pub enum ExportFormat {
     /// Plain text, with a sentence for each event that passes the filter.
-    Words(Filter),
+    Words(EventFilter),
     /// A line of JSON for each event.
     Trace,
     /// The clients' operations and their results, as JSON.
@@ -64,28 +69,28 @@ pub enum Form {
     /// A sequence diagram.
     Sequence {
         /// The syntax of the diagram.
-        dialect: Dialect,
+        dialect: DiagramDialect,
         /// The simulated time at which the diagram starts, in microseconds.
         from_us: u64,
     },
 }
 
-impl Form {
+impl ExportFormat {
     /// Every format with its defaults: unfiltered text, and sequence diagrams from the start of the run.
-    pub const ALL: [Form; 13] = [
-        Form::Words(Filter::ALL),
-        Form::Trace,
-        Form::History,
-        Form::Shiviz,
-        Form::Perfetto,
-        Form::Sequence { dialect: Dialect::Mermaid, from_us: 0 },
-        Form::Sequence { dialect: Dialect::Plantuml, from_us: 0 },
-        Form::Jepsen,
-        Form::Porcupine,
-        Form::Etcd,
-        Form::Itf,
-        Form::Tlc,
-        Form::Tla,
+    pub const ALL: [ExportFormat; 13] = [
+        ExportFormat::Words(EventFilter::ALL),
+        ExportFormat::Trace,
+        ExportFormat::History,
+        ExportFormat::Shiviz,
+        ExportFormat::Perfetto,
+        ExportFormat::Sequence { dialect: DiagramDialect::Mermaid, from_us: 0 },
+        ExportFormat::Sequence { dialect: DiagramDialect::Plantuml, from_us: 0 },
+        ExportFormat::Jepsen,
+        ExportFormat::Porcupine,
+        ExportFormat::Etcd,
+        ExportFormat::Itf,
+        ExportFormat::Tlc,
+        ExportFormat::Tla,
     ];
 
     /// Returns the format's name (on the command line and in the catalogue), file name suffix and media type.
@@ -95,55 +100,73 @@ impl Form {
         const JSON: &str = "application/json";
         const LINES: &str = "application/x-ndjson";
         match self {
-            Form::Words(_) => ("words", "words.txt", TEXT),
-            Form::Trace => ("trace", "trace.ndjson", LINES),
-            Form::History => ("history", "history.json", JSON),
-            Form::Jepsen => ("jepsen", "jepsen.edn", TEXT),
-            Form::Porcupine => ("porcupine", "porcupine.json", JSON),
-            Form::Shiviz => ("shiviz", "shiviz.log", TEXT),
-            Form::Etcd => ("etcd", "etcd.ndjson", LINES),
-            Form::Itf => ("itf", "trace.itf.json", JSON),
-            Form::Tlc => ("tlc", "trace.tlc.json", JSON),
-            Form::Tla => ("tla", tla::FILE, TEXT),
-            Form::Perfetto => ("perfetto", "perfetto.json", JSON),
-            Form::Sequence { dialect: Dialect::Mermaid, .. } => ("mermaid", "sequence.mmd", TEXT),
-            Form::Sequence { dialect: Dialect::Plantuml, .. } => ("plantuml", "sequence.puml", TEXT),
+            ExportFormat::Words(_) => ("words", "words.txt", TEXT),
+            ExportFormat::Trace => ("trace", "trace.ndjson", LINES),
+            ExportFormat::History => ("history", "history.json", JSON),
+            ExportFormat::Jepsen => ("jepsen", "jepsen.edn", TEXT),
+            ExportFormat::Porcupine => ("porcupine", "porcupine.json", JSON),
+            ExportFormat::Shiviz => ("shiviz", "shiviz.log", TEXT),
+            ExportFormat::Etcd => ("etcd", "etcd.ndjson", LINES),
+            ExportFormat::Itf => ("itf", "trace.itf.json", JSON),
+            ExportFormat::Tlc => ("tlc", "trace.tlc.json", JSON),
+            ExportFormat::Tla => ("tla", tla::FILE, TEXT),
+            ExportFormat::Perfetto => ("perfetto", "perfetto.json", JSON),
+            ExportFormat::Sequence { dialect: DiagramDialect::Mermaid, .. } => {
+                ("mermaid", "sequence.mmd", TEXT)
+            }
+            ExportFormat::Sequence { dialect: DiagramDialect::Plantuml, .. } => {
+                ("plantuml", "sequence.puml", TEXT)
+            }
         }
     }
 
     /// Describes the format in a sentence.
     #[must_use]
-    pub fn about(self) -> Said {
+    pub fn description(self) -> LocalizedText {
         say!("export-about", what = self.file().0, lines = LINES_MAX)
     }
 
     /// Why a run can't be written in this format, if it can't.
     #[must_use]
-    pub fn objection(self, recording: &Recording) -> Option<Said> {
-        if self == Form::Tla { tla::objection(recording) } else { None }
+    pub fn unsupported_reason(self, recording: &Recording) -> Option<LocalizedText> {
+        if self == ExportFormat::Tla { tla::objection(recording) } else { None }
     }
 
     /// Returns a replay listener that writes this format to `out`. `remark` receives warnings that the file
     /// itself can't hold.
-    pub fn writer<'a>(self, out: &'a mut dyn Write, remark: &'a dyn Fn(Said)) -> Box<dyn Listener + 'a> {
+    pub fn writer<'a>(
+        self,
+        out: &'a mut dyn Write,
+        remark: &'a dyn Fn(LocalizedText),
+    ) -> Box<dyn ReplayListener + 'a> {
         match self {
-            Form::Words(filter) => Box::new(Telling::new(out, move |sentence| filter.passes(sentence))),
-            Form::Trace => Box::new(trace::Trace::new(out)),
-            Form::History => Box::new(history::History::new(out)),
-            Form::Jepsen => {
-                Box::new(Whole::new(move |history: &clients::History| jepsen::write(history, out)))
+            ExportFormat::Words(filter) => {
+                Box::new(TextExporter::new(out, move |sentence| filter.passes(sentence)))
             }
-            Form::Porcupine => Box::new(Whole::new(move |history: &clients::History| {
-                porcupine::write(history, out).map(|left_out| left_out.into_iter().for_each(remark))
-            })),
-            Form::Shiviz => Box::new(shiviz::Shiviz::new(out, |moment| in_words(moment).to_string())),
-            Form::Etcd => Box::new(etcd::etcd(out)),
-            Form::Itf => Box::new(Itf::new(out, Notation::Itf)),
-            Form::Tlc => Box::new(Itf::new(out, Notation::Tlc)),
-            Form::Tla => Box::new(tla::tla(out)),
-            Form::Perfetto => Box::new(perfetto::Perfetto::new(out)),
-            Form::Sequence { dialect, from_us } => {
-                Box::new(Sequence::new(out, dialect, from_us, |moment| in_words(moment).to_string()))
+            ExportFormat::Trace => Box::new(trace::TraceExporter::new(out)),
+            ExportFormat::History => Box::new(history::HistoryExporter::new(out)),
+            ExportFormat::Jepsen => {
+                Box::new(BufferedHistoryExporter::new(move |history: &clients::ClientHistory| {
+                    jepsen::write(history, out)
+                }))
+            }
+            ExportFormat::Porcupine => {
+                Box::new(BufferedHistoryExporter::new(move |history: &clients::ClientHistory| {
+                    porcupine::write(history, out).map(|left_out| left_out.into_iter().for_each(remark))
+                }))
+            }
+            ExportFormat::Shiviz => {
+                Box::new(shiviz::ShivizExporter::new(out, |moment| describe_event(moment).to_string()))
+            }
+            ExportFormat::Etcd => Box::new(etcd::etcd(out)),
+            ExportFormat::Itf => Box::new(ItfExporter::new(out, StateTraceNotation::Itf)),
+            ExportFormat::Tlc => Box::new(ItfExporter::new(out, StateTraceNotation::Tlc)),
+            ExportFormat::Tla => Box::new(tla::tla(out)),
+            ExportFormat::Perfetto => Box::new(perfetto::PerfettoExporter::new(out)),
+            ExportFormat::Sequence { dialect, from_us } => {
+                Box::new(SequenceDiagramExporter::new(out, dialect, from_us, |moment| {
+                    describe_event(moment).to_string()
+                }))
             }
         }
     }

@@ -4,13 +4,16 @@
 //! instants. Each message is a slice of its receiver, from sending to arrival, in a thread named after the
 //! sender.
 
-use super::{Listener, Moment, labels};
+use super::{ReplayListener, ReplayedEvent, diagram_labels};
 use crate::i18n::say;
 use crate::raft::{RoleName, ServerId};
-use crate::sim::{Brief, Content, Endpoint, Event, PacketName, What, World};
+use crate::sim::{Endpoint, Event, EventKind, PacketContent, PacketName, ServerSummary, World};
 use crate::timeline::Recording;
 use serde_json::{Value, json};
 use std::io::{self, Write};
+
+#[doc(hidden)]
+pub use crate::compat::export_perfetto::*;
 
 /// Each server's threads: one for its roles, one for events, then those for messages.
 const ROLE: usize = 1;
@@ -19,19 +22,19 @@ const MESSAGES: usize = 3;
 
 /// Streams a replayed run as a Perfetto trace.
 #[derive(Debug)]
-pub struct Perfetto<W> {
+pub struct PerfettoExporter<W> {
     out: W,
     /// Each server's current state, and the time at which it took its role.
-    servers: Vec<(Brief, u64)>,
+    servers: Vec<(ServerSummary, u64)>,
     /// The threads for messages: receiver, sender, and when the last one arrived. Slices of a thread must not overlap, so
     /// messages of one sender that are under way together need several.
     links: Vec<(ServerId, Endpoint, u64)>,
 }
 
-impl<W: Write> Perfetto<W> {
+impl<W: Write> PerfettoExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W) -> Perfetto<W> {
-        Perfetto { out, servers: Vec::new(), links: Vec::new() }
+    pub fn new(out: W) -> PerfettoExporter<W> {
+        PerfettoExporter { out, servers: Vec::new(), links: Vec::new() }
     }
 
     fn write(&mut self, event: &Value) -> io::Result<()> {
@@ -39,7 +42,7 @@ impl<W: Write> Perfetto<W> {
     }
 
     /// Writes the slice for the role that a server has had until now.
-    fn role(&mut self, slot: usize, now_us: u64) -> io::Result<()> {
+    fn write_role_slice(&mut self, slot: usize, now_us: u64) -> io::Result<()> {
         let (brief, since_us) = self.servers[slot];
         let role = match brief.role {
             _ if !brief.up => "down",
@@ -58,33 +61,33 @@ impl<W: Write> Perfetto<W> {
         }))
     }
 
-    fn follow(&mut self, world: &World, now_us: u64) -> io::Result<()> {
-        let shown = |brief: &Brief| (brief.up, brief.paused, brief.role, brief.term);
+    fn write_state_changes(&mut self, world: &World, now_us: u64) -> io::Result<()> {
+        let shown = |brief: &ServerSummary| (brief.up, brief.paused, brief.role, brief.term);
         for (slot, server) in world.servers().iter().enumerate() {
-            let now = server.brief();
+            let now = server.summary();
             let Some((before, _)) = self.servers.get(slot).copied() else {
-                self.server(slot, &server.node.id().to_string(), now, now_us)?;
+                self.add_server(slot, &server.node.id().to_string(), now, now_us)?;
                 continue;
             };
             if shown(&before) != shown(&now) {
-                self.role(slot, now_us)?;
+                self.write_role_slice(slot, now_us)?;
                 self.servers[slot].1 = now_us;
             }
             if before.commit != now.commit {
-                self.commit(slot, &now, now_us)?;
+                self.write_commit_counter(slot, &now, now_us)?;
             }
             self.servers[slot].0 = now;
         }
         Ok(())
     }
 
-    fn commit(&mut self, slot: usize, now: &Brief, now_us: u64) -> io::Result<()> {
+    fn write_commit_counter(&mut self, slot: usize, now: &ServerSummary, now_us: u64) -> io::Result<()> {
         // Perfetto would add any other key to the counter's name.
         let args = json!({ "value": now.commit });
         self.write(&json!({ "ph": "C", "name": "commitIndex", "ts": now_us, "pid": slot + 1, "args": args }))
     }
 
-    fn server(&mut self, slot: usize, name: &str, now: Brief, now_us: u64) -> io::Result<()> {
+    fn add_server(&mut self, slot: usize, name: &str, now: ServerSummary, now_us: u64) -> io::Result<()> {
         self.servers.push((now, now_us));
         let pid = slot + 1;
         for (what, tid, args) in [
@@ -95,29 +98,29 @@ impl<W: Write> Perfetto<W> {
         ] {
             self.write(&json!({ "ph": "M", "name": what, "pid": pid, "tid": tid, "args": args }))?;
         }
-        self.commit(slot, &now, now_us)
+        self.write_commit_counter(slot, &now, now_us)
     }
 
     /// Writes the slice for a delivered message.
-    fn message(
+    fn write_message(
         &mut self,
         to: ServerId,
         name: &PacketName,
-        content: &Content,
+        content: &PacketContent,
         event: &Event,
     ) -> io::Result<()> {
         let pid = to.number();
-        let tid = self.thread(to, name, event.at_us)?;
-        let category = if matches!(content, Content::Raft(_)) { "message" } else { "request" };
+        let tid = self.free_thread(to, name, event.at_us)?;
+        let category = if matches!(content, PacketContent::Raft(_)) { "message" } else { "request" };
         let length_us = event.at_us - name.sent_us;
         self.write(&json!({
-            "ph": "X", "cat": category, "name": labels::message(content).to_string(), "ts": name.sent_us, "dur": length_us,
+            "ph": "X", "cat": category, "name": diagram_labels::message(content).to_string(), "ts": name.sent_us, "dur": length_us,
             "pid": pid, "tid": tid, "args": { "message": name.to_string(), "event": event.id },
         }))
     }
 
     /// Returns a thread of the receiver in which the message overlaps no other, and creates one if needed.
-    fn thread(&mut self, to: ServerId, name: &PacketName, now_us: u64) -> io::Result<usize> {
+    fn free_thread(&mut self, to: ServerId, name: &PacketName, now_us: u64) -> io::Result<usize> {
         let from = name.from;
         let free =
             |link: &(ServerId, Endpoint, u64)| (link.0, link.1) == (to, from) && link.2 <= name.sent_us;
@@ -136,7 +139,7 @@ impl<W: Write> Perfetto<W> {
     }
 }
 
-impl<W: Write> Listener for Perfetto<W> {
+impl<W: Write> ReplayListener for PerfettoExporter<W> {
     fn remembers(&self) -> usize {
         0
     }
@@ -150,19 +153,19 @@ impl<W: Write> Listener for Perfetto<W> {
             "{}",
             json!({ "ph": "M", "name": "process_labels", "pid": 1, "args": { "labels": "Raft" } })
         )?;
-        self.follow(world, 0)
+        self.write_state_changes(world, 0)
     }
 
-    fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
-        self.follow(world, event.at_us)?;
+    fn hear(&mut self, ReplayedEvent { world, event, .. }: ReplayedEvent) -> io::Result<()> {
+        self.write_state_changes(world, event.at_us)?;
         let name = match &event.what {
-            What::Delivered { message, content } => {
+            EventKind::Delivered { message, content } => {
                 let Endpoint::Server(to) = message.to else { return Ok(()) };
-                return self.message(to, message, content, event);
+                return self.write_message(to, message, content, event);
             }
-            What::Fired { timer } => format!("timer {timer:?}"),
-            What::Synced { .. } => "synced".into(),
-            What::Acted { action, refused: None } => {
+            EventKind::Fired { timer } => format!("timer {timer:?}"),
+            EventKind::Synced { .. } => "synced".into(),
+            EventKind::Acted { action, refused: None } => {
                 // The name of the action: the rest is in the recording.
                 let action: serde_json::Value = serde_json::from_str(&serde_json::to_string(action)?)?;
                 action
@@ -182,7 +185,7 @@ impl<W: Write> Listener for Perfetto<W> {
     }
 
     fn end(&mut self, world: &World) -> io::Result<()> {
-        (0..self.servers.len()).try_for_each(|slot| self.role(slot, world.now_us()))?;
+        (0..self.servers.len()).try_for_each(|slot| self.write_role_slice(slot, world.now_us()))?;
         self.out.write_all(b"\n]}\n")
     }
 }

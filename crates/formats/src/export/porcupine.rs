@@ -7,28 +7,28 @@
 //! - Porcupine rejects a call without a return. So an unanswered write returns after everything else, and is
 //!   marked in its metadata. Unanswered reads are left out.
 
-use super::calls::known;
-use crate::check::history::{Answer, History};
-use crate::i18n::{Said, all, say};
+use super::history_events::supported_operations;
+use crate::check::history::{ClientHistory, OperationResult};
+use crate::i18n::{LocalizedText, all, say};
 use crate::import::history::UNANSWERED;
-use crate::kv::{Op, Output};
+use crate::kv::{KvOutput, Op};
 use serde::Serialize;
 use std::io::{self, Write};
 
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
-struct Written<'a> {
+struct PorcupineOperationJson<'a> {
     client_id: u32,
-    input: Input<'a>,
+    input: PorcupineInputJson<'a>,
     call: u64,
-    output: Told<'a>,
+    output: PorcupineOutputJson<'a>,
     r#return: u64,
     metadata: Option<&'static str>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
-struct Input<'a> {
+struct PorcupineInputJson<'a> {
     op: u8,
     key: &'a str,
     value: &'a str,
@@ -36,7 +36,7 @@ struct Input<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
-struct Told<'a> {
+struct PorcupineOutputJson<'a> {
     value: &'a str,
 }
 
@@ -44,8 +44,9 @@ struct Told<'a> {
 ///
 /// # Errors
 /// When writing to `out` fails.
-pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>> {
-    let (operations, left_out) = known(history, |op| !matches!(op, Op::Cas { .. } | Op::Increment { .. }));
+pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<Option<LocalizedText>> {
+    let (operations, left_out) =
+        supported_operations(history, |op| !matches!(op, Op::Cas { .. } | Op::Increment { .. }));
     let ends = operations
         .iter()
         .map(|operation| operation.done.as_ref().map_or(operation.call_us, |done| done.at_us));
@@ -61,18 +62,18 @@ pub fn write(history: &History, mut out: impl Write) -> io::Result<Option<Said>>
             _ => (1, ""),
         };
         let told = match operation.done.as_ref().map(|done| &done.answer) {
-            Some(Answer::Output(Output::Value(Some(value)))) => value.as_str(),
+            Some(OperationResult::Output(KvOutput::Value(Some(value)))) => value.as_str(),
             _ => "",
         };
 
         // Porcupine's users mostly count nanoseconds. It treats touching intervals as concurrent, so each
         // call is moved one nanosecond past a return at the same time.
         let ns = |us: u64| us.saturating_mul(1000);
-        let written = Written {
+        let written = PorcupineOperationJson {
             client_id: operation.client,
-            input: Input { op, key: operation.op.key().unwrap_or_default(), value },
+            input: PorcupineInputJson { op, key: operation.op.key().unwrap_or_default(), value },
             call: ns(operation.call_us) + 1,
-            output: Told { value: told },
+            output: PorcupineOutputJson { value: told },
             r#return: ns(operation.done.as_ref().map_or(end_us, |done| done.at_us))
                 .max(ns(operation.call_us) + 1),
             metadata: operation.done.is_none().then_some(UNANSWERED),

@@ -1,15 +1,18 @@
 //! Exports the end of a run as a sequence diagram for Mermaid or PlantUML. A message is drawn at the time
 //! when it arrives or is lost. Messages still in flight at the end are left out.
 
-use super::labels::{self, on_one_line};
-use super::{Listener, Moment};
+use super::diagram_labels::{self, on_one_line};
+use super::{ReplayListener, ReplayedEvent};
 use crate::collections::Set;
-use crate::i18n::{Arg, say};
-use crate::sim::{Brief, Content, Endpoint, Server, What, World};
+use crate::i18n::{TextArgument, say};
+use crate::sim::{Endpoint, EventKind, PacketContent, Server, ServerSummary, World};
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use std::io::{self, Write};
+
+#[doc(hidden)]
+pub use crate::compat::export_sequence::*;
 
 /// The maximum number of messages and notes in a diagram; the last ones are kept. Mermaid refuses more than
 /// 50,000 characters.
@@ -20,7 +23,7 @@ const TEXT_MAX: usize = 100;
 /// The syntax of a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Dialect {
+pub enum DiagramDialect {
     /// For Mermaid (mermaid.js.org).
     Mermaid,
     /// For PlantUML (plantuml.com).
@@ -30,58 +33,66 @@ pub enum Dialect {
 /// Collects the events of a replayed run, and writes a sequence diagram at its end. The callback `F`
 /// describes an action.
 #[derive(Debug)]
-pub struct Sequence<W, F> {
+pub struct SequenceDiagramExporter<W, F> {
     out: W,
-    dialect: Dialect,
+    dialect: DiagramDialect,
     from_us: u64,
     words: F,
-    servers: Vec<Brief>,
+    servers: Vec<ServerSummary>,
     /// The diagram's lines, each with the client that it involves, if any.
     lines: VecDeque<(String, Option<Endpoint>)>,
     /// The number of earlier lines dropped because of [`LINES_MAX`].
-    more: usize,
+    dropped_lines: usize,
 }
 
-impl<W: Write, F: Fn(Moment) -> String> Sequence<W, F> {
+impl<W: Write, F: Fn(ReplayedEvent) -> String> SequenceDiagramExporter<W, F> {
     /// Creates an exporter for the events from `from_us` on.
-    pub fn new(out: W, dialect: Dialect, from_us: u64, words: F) -> Sequence<W, F> {
-        Sequence { out, dialect, from_us, words, servers: Vec::new(), lines: VecDeque::new(), more: 0 }
+    pub fn new(out: W, dialect: DiagramDialect, from_us: u64, words: F) -> SequenceDiagramExporter<W, F> {
+        SequenceDiagramExporter {
+            out,
+            dialect,
+            from_us,
+            words,
+            servers: Vec::new(),
+            lines: VecDeque::new(),
+            dropped_lines: 0,
+        }
     }
 
     fn line(&mut self, line: String, client: Option<Endpoint>) {
         if self.lines.len() == LINES_MAX {
             self.lines.pop_front();
-            self.more += 1;
+            self.dropped_lines += 1;
         }
         self.lines.push_back((line, client));
     }
 
     fn message(&mut self, from: Endpoint, to: Endpoint, text: &str, arrives: bool, reply: bool) {
-        let text = self.dialect.text(text);
+        let text = self.dialect.escape(text);
         let arrow = match (self.dialect, arrives, reply) {
-            (Dialect::Mermaid, true, false) => "->>",
-            (Dialect::Mermaid, true, true) => "-->>",
-            (Dialect::Mermaid, false, false) => "-x",
-            (Dialect::Mermaid, false, true) => "--x",
-            (Dialect::Plantuml, true, false) => "->",
-            (Dialect::Plantuml, true, true) => "-->",
-            (Dialect::Plantuml, false, false) => "->x",
-            (Dialect::Plantuml, false, true) => "-->x",
+            (DiagramDialect::Mermaid, true, false) => "->>",
+            (DiagramDialect::Mermaid, true, true) => "-->>",
+            (DiagramDialect::Mermaid, false, false) => "-x",
+            (DiagramDialect::Mermaid, false, true) => "--x",
+            (DiagramDialect::Plantuml, true, false) => "->",
+            (DiagramDialect::Plantuml, true, true) => "-->",
+            (DiagramDialect::Plantuml, false, false) => "->x",
+            (DiagramDialect::Plantuml, false, true) => "-->x",
         };
         let client = [from, to].into_iter().find(|end| end.server().is_none());
         self.line(format!("{from}{arrow}{to}: {text}"), client);
     }
 
     fn note(&mut self, over: &str, at_us: u64, text: &str) {
-        let text = self.dialect.text(&format!("{}: {text}", Arg::Moment(at_us)));
-        let note = if self.dialect == Dialect::Mermaid { "Note" } else { "note" };
+        let text = self.dialect.escape(&format!("{}: {text}", TextArgument::Moment(at_us)));
+        let note = if self.dialect == DiagramDialect::Mermaid { "Note" } else { "note" };
         self.line(format!("{note} over {over}: {text}"), None);
     }
 }
 
-impl Dialect {
+impl DiagramDialect {
     /// Shortens a label, and escapes the characters that this dialect treats as markup.
-    fn text(self, text: &str) -> String {
+    fn escape(self, text: &str) -> String {
         let text = crate::spelling::shortened_to(TEXT_MAX, on_one_line(text));
         let mut safe = String::with_capacity(text.len());
         for letter in text.chars() {
@@ -89,13 +100,13 @@ impl Dialect {
             let is_doubled =
                 || "*_-/[]{}\"^=".contains(letter) && text.contains(&format!("{letter}{letter}"));
             match (self, letter) {
-                (Dialect::Plantuml, _) if is_doubled() => {
+                (DiagramDialect::Plantuml, _) if is_doubled() => {
                     safe.push_str(&format!("<U+{:04X}>", u32::from(letter)))
                 }
-                (Dialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '$' | '`') => {
+                (DiagramDialect::Mermaid, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '$' | '`') => {
                     safe.push_str(&format!("#{};", u32::from(letter)));
                 }
-                (Dialect::Plantuml, '\\' | '~' | '<' | '>' | '&' | '%') => {
+                (DiagramDialect::Plantuml, '\\' | '~' | '<' | '>' | '&' | '%') => {
                     safe.push_str(&format!("<U+{:04X}>", u32::from(letter)))
                 }
                 _ => safe.push(letter),
@@ -105,36 +116,42 @@ impl Dialect {
     }
 }
 
-impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
+impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagramExporter<W, F> {
     fn remembers(&self) -> usize {
         2000
     }
 
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
-        self.servers = world.servers().iter().map(Server::brief).collect();
+        self.servers = world.servers().iter().map(Server::summary).collect();
         Ok(())
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let world = moment.world;
         let event = moment.event;
-        let now: Vec<Brief> = world.servers().iter().map(Server::brief).collect();
+        let now: Vec<ServerSummary> = world.servers().iter().map(Server::summary).collect();
         let before = std::mem::replace(&mut self.servers, now);
         if event.at_us < self.from_us {
             return Ok(());
         }
 
         match &event.what {
-            What::Delivered { message, content } | What::Dropped { message, content, .. } => {
-                let arrives = matches!(event.what, What::Delivered { .. });
+            EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
+                let arrives = matches!(event.what, EventKind::Delivered { .. });
                 let reply = match content {
-                    Content::Raft(message) => !message.is_request(),
-                    Content::Request { .. } => false,
-                    Content::Response { .. } => true,
+                    PacketContent::Raft(message) => !message.is_request(),
+                    PacketContent::Request { .. } => false,
+                    PacketContent::Response { .. } => true,
                 };
-                self.message(message.from, message.to, &labels::message(content).to_string(), arrives, reply);
+                self.message(
+                    message.from,
+                    message.to,
+                    &diagram_labels::message(content).to_string(),
+                    arrives,
+                    reply,
+                );
             }
-            What::Acted { refused: None, .. } => {
+            EventKind::Acted { refused: None, .. } => {
                 let over = match (event.server, self.servers.len()) {
                     (Some(id), _) => id.to_string(),
                     (None, 1) => "S1".into(),
@@ -148,7 +165,7 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
         }
 
         for (id, after) in world.ids().zip(self.servers.clone()) {
-            let changed = before.get(id.slot()).and_then(|before| labels::change(before, &after));
+            let changed = before.get(id.slot()).and_then(|before| diagram_labels::change(before, &after));
             if let Some(change) = changed {
                 self.note(&id.to_string(), event.at_us, &change.to_string());
             }
@@ -158,12 +175,12 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Sequence<W, F> {
 
     fn end(&mut self, _: &World) -> io::Result<()> {
         let (begin, end, remark) = match self.dialect {
-            Dialect::Mermaid => ("sequenceDiagram", "", "%%"),
-            Dialect::Plantuml => ("@startuml", "@enduml\n", "'"),
+            DiagramDialect::Mermaid => ("sequenceDiagram", "", "%%"),
+            DiagramDialect::Plantuml => ("@startuml", "@enduml\n", "'"),
         };
         writeln!(self.out, "{begin}")?;
-        if self.more > 0 {
-            writeln!(self.out, "{remark} {}", say!("format-sequence-more", count = self.more))?;
+        if self.dropped_lines > 0 {
+            writeln!(self.out, "{remark} {}", say!("format-sequence-more", count = self.dropped_lines))?;
         }
 
         let clients = Set::from_iter(self.lines.iter().filter_map(|(_, client)| *client));

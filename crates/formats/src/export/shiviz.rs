@@ -4,41 +4,44 @@
 //! clock, and the receiver takes the maximum of each counter. A restarted server stays the same host, since
 //! its disk survives.
 
-use super::{Listener, Moment};
+use super::{ReplayListener, ReplayedEvent};
 use crate::collections::{Map, Set};
-use crate::sim::{Action, ClientId, Endpoint, Event, PacketName, What, World};
+use crate::sim::{Action, ClientId, Endpoint, Event, EventKind, PacketName, World};
 use crate::timeline::Recording;
 use std::io::{self, Write};
+
+#[doc(hidden)]
+pub use crate::compat::export_shiviz::*;
 
 /// The regular expression that reads this log; it is the log's first line.
 pub const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 /// The number of earlier events kept as context for describing an event.
-const REMEMBERED: usize = 2000;
+const CONTEXT_EVENTS: usize = 2000;
 
 /// A vector clock: how many events of each host its holder can know of.
-pub type Clock = Map<Endpoint, u64>;
+pub type EndpointVectorClock = Map<Endpoint, u64>;
 
 /// Streams a replayed run as a ShiViz log. The callback `F` describes an event.
 #[derive(Debug)]
-pub struct Shiviz<W, F> {
+pub struct ShivizExporter<W, F> {
     out: W,
     words: F,
-    clocks: Map<Endpoint, Clock>,
+    clocks: Map<Endpoint, EndpointVectorClock>,
     /// The vector clocks of messages in flight, and of delivered ones that are not pruned yet.
-    carried: Map<PacketName, Clock>,
+    carried: Map<PacketName, EndpointVectorClock>,
     /// The size of `carried` at which it is pruned next.
     clear_at: usize,
 }
 
-impl<W: Write, F: Fn(Moment) -> String> Shiviz<W, F> {
+impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W, words: F) -> Shiviz<W, F> {
-        Shiviz { out, words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
+    pub fn new(out: W, words: F) -> ShivizExporter<W, F> {
+        ShivizExporter { out, words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
     }
 
     /// Forgets the clocks of messages that nobody can receive any more.
-    fn clear(&mut self, world: &World) {
+    fn prune_message_clocks(&mut self, world: &World) {
         if self.carried.len() < self.clear_at {
             return;
         }
@@ -50,9 +53,9 @@ impl<W: Write, F: Fn(Moment) -> String> Shiviz<W, F> {
     }
 
     /// Advances a host's clock by one event, merging the clock of a received message. Returns the new clock.
-    fn tick(&mut self, host: Endpoint, received: Option<PacketName>) -> Clock {
+    fn tick(&mut self, host: Endpoint, received: Option<PacketName>) -> EndpointVectorClock {
         let carried = received.and_then(|name| self.carried.get(&original(name)));
-        let clock = self.clocks.get_or_insert(host, Clock::new());
+        let clock = self.clocks.get_or_insert(host, EndpointVectorClock::new());
         for (&other, &count) in carried.into_iter().flatten() {
             let known = clock.get_or_insert(other, 0);
             *known = count.max(*known);
@@ -62,9 +65,9 @@ impl<W: Write, F: Fn(Moment) -> String> Shiviz<W, F> {
     }
 }
 
-impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
+impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for ShivizExporter<W, F> {
     fn remembers(&self) -> usize {
-        REMEMBERED
+        CONTEXT_EVENTS
     }
 
     /// Writes ShiViz's header: the parser's regular expression, and an empty delimiter since the log has only
@@ -73,10 +76,10 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
         write!(self.out, "{PARSER}\n\n")
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let Some(host) = host_of(moment.event) else { return Ok(()) };
         let received = match &moment.event.what {
-            What::Delivered { message, .. } => Some(*message),
+            EventKind::Delivered { message, .. } => Some(*message),
             _ => None,
         };
 
@@ -85,10 +88,10 @@ impl<W: Write, F: Fn(Moment) -> String> Listener for Shiviz<W, F> {
         for &name in moment.event.sent.iter() {
             self.carried.insert(original(name), clock.clone());
         }
-        self.clear(moment.world);
+        self.prune_message_clocks(moment.world);
 
         // Users' keys and values may contain line breaks, but an event must be one line.
-        let words = super::labels::on_one_line(&(self.words)(moment));
+        let words = super::diagram_labels::on_one_line(&(self.words)(moment));
         writeln!(self.out, "{host} {line}\n{words}")
     }
 }
@@ -101,9 +104,9 @@ fn original(name: PacketName) -> PacketName {
 /// Returns the host at which an event happened, or `None` for events of the network or the whole cluster.
 fn host_of(event: &Event) -> Option<Endpoint> {
     match &event.what {
-        What::Delivered { message, .. } => Some(message.to),
-        What::Woke { client, .. } | What::Ticked { client } => Some(Endpoint::Client(*client)),
-        What::Acted { action: Action::Submit { client, .. }, .. } => {
+        EventKind::Delivered { message, .. } => Some(message.to),
+        EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(Endpoint::Client(*client)),
+        EventKind::Acted { action: Action::Submit { client, .. }, .. } => {
             Some(Endpoint::Client(client.unwrap_or(ClientId::PERSON)))
         }
         _ => event.server.map(Endpoint::Server),

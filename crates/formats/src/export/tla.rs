@@ -9,50 +9,50 @@
 //! - A follower's commitIndex is not compared, since an old AppendEntries can lower it in the specification.
 //! - The terms of a log's entries are compared after each change of that log.
 
-use super::Listener;
-use super::durable::{Deed, Durable, Received, Scribe};
-use crate::i18n::{Said, say};
-use crate::raft::{AppendOutcome, Body, Message, RoleName, ServerId, Term};
-use crate::sim::{Brief, World};
-use crate::timeline::{Recording, Start};
+use super::ReplayListener;
+use super::durable_steps::{DurableOrderExporter, ExportedTransition, ReceivedMessage, TransitionWriter};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{AppendOutcome, Message, MessageBody, RoleName, ServerId, Term};
+use crate::sim::{ServerSummary, World};
+use crate::timeline::{Recording, StartState};
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
 /// The name of the exported file, which TLA+ requires to match the module's name.
 pub const FILE: &str = "RaftTrace.tla";
 /// The number of steps in one sequence of the module; a longer run has several sequences.
-const PART: usize = 500;
+const STEPS_PER_PART: usize = 500;
 
 /// Returns the reason why a run can't be exported to TLA+, if there is one.
 #[must_use]
-pub fn objection(recording: &Recording) -> Option<Said> {
+pub fn objection(recording: &Recording) -> Option<LocalizedText> {
     match (&recording.start, recording.setup.options.paper) {
-        (Start::Empty, true) => None,
-        (Start::Empty, false) => Some(say!("format-tla-paper")),
+        (StartState::Empty, true) => None,
+        (StartState::Empty, false) => Some(say!("format-tla-paper")),
         _ => Some(say!("format-tla-start")),
     }
 }
 
 /// Returns a replay listener that writes the TLA+ module. The run must be restricted to Figure 2.
-pub fn tla<W: Write>(out: W) -> impl Listener {
-    Durable::new(Steps { out, count: 0, values: 0, servers: Vec::new() })
+pub fn tla<W: Write>(out: W) -> impl ReplayListener {
+    DurableOrderExporter::new(TlaModuleWriter { out, count: 0, values: 0, servers: Vec::new() })
 }
 
 #[derive(Debug)]
-struct Steps<W> {
+struct TlaModuleWriter<W> {
     out: W,
     /// The number of steps written so far.
     count: usize,
     /// The number of client requests so far. Each uses its number as its value.
     values: usize,
     /// Each server's state after its last transition.
-    servers: Vec<Brief>,
+    servers: Vec<ServerSummary>,
 }
 
-impl<W: Write> Steps<W> {
+impl<W: Write> TlaModuleWriter<W> {
     fn step(&mut self, step: &str) -> io::Result<()> {
-        let part = self.count / PART + 1;
-        let place = self.count % PART;
+        let part = self.count / STEPS_PER_PART + 1;
+        let place = self.count % STEPS_PER_PART;
         match place {
             0 if part > 1 => write!(self.out, ">>\n\nPart{part} == <<\n  {step}")?,
             0 => write!(self.out, "Part{part} == <<\n  {step}")?,
@@ -62,16 +62,16 @@ impl<W: Write> Steps<W> {
         Ok(())
     }
 
-    fn act(&mut self, action: &str, server: ServerId) -> io::Result<()> {
+    fn write_action(&mut self, action: &str, server: ServerId) -> io::Result<()> {
         self.step(&format!(r#"[do |-> "{action}", i |-> "{server}"]"#))
     }
 
-    fn act_to(&mut self, action: &str, from: ServerId, to: ServerId) -> io::Result<()> {
+    fn write_peer_action(&mut self, action: &str, from: ServerId, to: ServerId) -> io::Result<()> {
         self.step(&format!(r#"[do |-> "{action}", i |-> "{from}", j |-> "{to}"]"#))
     }
 
     /// Writes a step that receives or duplicates a message. `rest` holds the fields specific to its kind.
-    fn meet(
+    fn write_delivery(
         &mut self,
         what: &str,
         kind: &str,
@@ -87,32 +87,32 @@ impl<W: Write> Steps<W> {
 
     fn message(&mut self, what: &str, Message { from, to, term, body }: &Message) -> io::Result<()> {
         let (kind, rest) = match body {
-            Body::RequestVote { last_index, .. } => {
+            MessageBody::RequestVote { last_index, .. } => {
                 ("RequestVoteRequest", format!(", last |-> {}", last_index.0))
             }
-            Body::RequestVoteReply { granted, .. } => {
-                ("RequestVoteResponse", format!(", ok |-> {}", truth(*granted)))
+            MessageBody::RequestVoteReply { granted, .. } => {
+                ("RequestVoteResponse", format!(", ok |-> {}", tla_boolean(*granted)))
             }
-            Body::AppendEntries { prev_index, entries, .. } => {
+            MessageBody::AppendEntries { prev_index, entries, .. } => {
                 ("AppendEntriesRequest", format!(", prev |-> {}, count |-> {}", prev_index.0, entries.len()))
             }
-            Body::AppendEntriesReply { prev_index, count, outcome, .. } => {
+            MessageBody::AppendEntriesReply { prev_index, count, outcome, .. } => {
                 let ok = *outcome == AppendOutcome::Success;
                 let index = if ok { prev_index.0 + count } else { 0 };
-                ("AppendEntriesResponse", format!(", ok |-> {}, match |-> {index}", truth(ok)))
+                ("AppendEntriesResponse", format!(", ok |-> {}, match |-> {index}", tla_boolean(ok)))
             }
             // Figure 2 has no other messages.
             _ => return Ok(()),
         };
-        self.meet(what, kind, [*from, *to], *term, &rest)
+        self.write_delivery(what, kind, [*from, *to], *term, &rest)
     }
 
     /// Writes a step which asserts that the specification has reached the server's state `after`.
-    fn compare(
+    fn write_state_check(
         &mut self,
         server: ServerId,
-        before: &Brief,
-        after: &Brief,
+        before: &ServerSummary,
+        after: &ServerSummary,
         terms: Option<&[Term]>,
     ) -> io::Result<()> {
         if before == after {
@@ -141,32 +141,32 @@ impl<W: Write> Steps<W> {
     }
 }
 
-fn truth(flag: bool) -> &'static str {
+fn tla_boolean(flag: bool) -> &'static str {
     if flag { "TRUE" } else { "FALSE" }
 }
 
-impl<W: Write> Scribe for Steps<W> {
+impl<W: Write> TransitionWriter for TlaModuleWriter<W> {
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
-        self.servers = world.servers().iter().map(crate::sim::Server::brief).collect();
+        self.servers = world.servers().iter().map(crate::sim::Server::summary).collect();
         let servers: Vec<String> = world.ids().map(|id| format!("\"{id}\"")).collect();
         write!(self.out, "{}", HEAD.replace("SERVERS", &servers.join(", ")))
     }
 
-    fn did(&mut self, deed: &Deed) -> io::Result<()> {
+    fn write_transition(&mut self, deed: &ExportedTransition) -> io::Result<()> {
         let id = deed.server;
         let after = &deed.after;
         let before = std::mem::replace(&mut self.servers[id.slot()], *after);
         if deed.restarted {
-            self.act("Restart", id)?;
-            return self.compare(id, &before, after, None);
+            self.write_action("Restart", id)?;
+            return self.write_state_check(id, &before, after, None);
         }
 
-        let tells = |received: &&Received| {
-            let reply = matches!(received.message.body, Body::AppendEntriesReply { .. });
-            !reply || received.learnt || before.term != after.term
+        let tells = |received: &&ReceivedMessage| {
+            let reply = matches!(received.message.body, MessageBody::AppendEntriesReply { .. });
+            !reply || received.changed_progress || before.term != after.term
         };
         if let Some(received) = deed.received.as_ref().filter(tells) {
-            if received.more {
+            if received.has_duplicate {
                 self.message("Duplicate", &received.message)?;
             }
             self.message("Receive", &received.message)?;
@@ -175,14 +175,14 @@ impl<W: Write> Scribe for Steps<W> {
         if after.role == RoleName::Candidate
             && (before.role != RoleName::Candidate || before.term != after.term)
         {
-            self.act("Timeout", id)?;
-            self.act_to("RequestVote", id, id)?;
+            self.write_action("Timeout", id)?;
+            self.write_peer_action("RequestVote", id, id)?;
             let last = format!(", last |-> {}", after.last_index.0);
-            self.meet("Receive", "RequestVoteRequest", [id, id], after.term, &last)?;
-            self.meet("Receive", "RequestVoteResponse", [id, id], after.term, ", ok |-> TRUE")?;
+            self.write_delivery("Receive", "RequestVoteRequest", [id, id], after.term, &last)?;
+            self.write_delivery("Receive", "RequestVoteResponse", [id, id], after.term, ", ok |-> TRUE")?;
         }
         if after.role == RoleName::Leader && before.role != RoleName::Leader {
-            self.act("BecomeLeader", id)?;
+            self.write_action("BecomeLeader", id)?;
         }
 
         for _ in &deed.appended {
@@ -197,13 +197,15 @@ impl<W: Write> Scribe for Steps<W> {
 
         for message in &deed.created {
             match message.body {
-                Body::RequestVote { .. } => self.act_to("RequestVote", id, message.to)?,
-                Body::AppendEntries { .. } => self.act_to("AppendEntries", id, message.to)?,
+                MessageBody::RequestVote { .. } => self.write_peer_action("RequestVote", id, message.to)?,
+                MessageBody::AppendEntries { .. } => {
+                    self.write_peer_action("AppendEntries", id, message.to)?
+                }
                 // The specification sends replies as part of `Receive`.
                 _ => {}
             }
         }
-        self.compare(id, &before, after, deed.log.as_deref())
+        self.write_state_check(id, &before, after, deed.log.as_deref())
     }
 
     fn end(&mut self) -> io::Result<()> {
@@ -211,7 +213,7 @@ impl<W: Write> Scribe for Steps<W> {
             self.out.write_all(b"Part1 == <<")?;
         }
         let parts: Vec<String> =
-            (1..=self.count.div_ceil(PART).max(1)).map(|part| format!("Part{part}")).collect();
+            (1..=self.count.div_ceil(STEPS_PER_PART).max(1)).map(|part| format!("Part{part}")).collect();
         write!(self.out, ">>\n\nSteps == {}\n{TAIL}", parts.join(" \\o "))
     }
 }

@@ -1,17 +1,20 @@
 //! Exports a run in Wavetank's own trace format: one line of JSON for the setup, then one for each event.
 
-use super::wire::{LogTerms, Message, State, WireGuard, Wrote};
-use super::{Listener, Moment};
+use super::trace_schema::{LogTerms, TraceDiskWrite, TraceGuard, TraceMessage, TraceServerState};
+use super::{ReplayListener, ReplayedEvent};
 use crate::collections;
 use crate::collections::Map;
-use crate::raft::{Index, ServerId, Timer, Token};
+use crate::raft::{Index, ServerId, Timer, WriteToken};
 use crate::sim::{
-    Action, Brief, ClientId, DropReason, Event, EventId, Finished, Network, PacketName, Refusal, Server,
-    Setup, What, World,
+    Action, ActionRefusal, ClientId, DropReason, Event, EventId, EventKind, FinishedRequest, Network,
+    PacketName, Server, ServerSummary, Setup, World,
 };
-use crate::timeline::{Recording, SEMANTICS, Stamp, Start};
+use crate::timeline::{Recording, RunTimestamp, SEMANTICS, StartState};
 use serde::Serialize;
 use std::io::{self, Write};
+
+#[doc(hidden)]
+pub use crate::compat::export_trace::*;
 
 /// The value of `format` in a trace's header.
 pub const FORMAT: &str = "wavetank-trace";
@@ -21,66 +24,66 @@ pub const VERSION: u32 = 1;
 
 /// Streams a replayed run as lines of JSON.
 #[derive(Debug)]
-pub struct Trace<W> {
+pub struct TraceExporter<W> {
     out: W,
     /// Each server's last known log terms and state.
-    known: Vec<(LogTerms, Brief)>,
+    known: Vec<(LogTerms, ServerSummary)>,
 }
 
 /// The first line of a trace.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Header<'a> {
+struct TraceHeader<'a> {
     format: &'static str,
     version: u32,
     /// The version of the simulator's behaviour in this replay, which may differ from the recording's.
     semantics: u32,
     setup: &'a Setup,
-    start: &'a Start,
-    end: Stamp,
-    servers: Map<ServerId, State<'a>>,
+    start: &'a StartState,
+    end: RunTimestamp,
+    servers: Map<ServerId, TraceServerState<'a>>,
     /// The messages in flight in the initial state.
-    sent: Vec<Message<'a>>,
+    sent: Vec<TraceMessage<'a>>,
 }
 
 /// The line of one event.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Line<'a> {
+struct TraceEventLine<'a> {
     id: EventId,
     at_us: u64,
     kind: &'static str,
     server: Option<ServerId>,
     causes: Vec<EventId>,
     #[serde(flatten)]
-    what: Details<'a>,
-    guards: Vec<WireGuard>,
-    wrote: Vec<Wrote>,
-    sent: Vec<Message<'a>>,
+    what: TraceEventDetails<'a>,
+    guards: Vec<TraceGuard>,
+    wrote: Vec<TraceDiskWrite>,
+    sent: Vec<TraceMessage<'a>>,
     waiting: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
-    finished: Option<&'a Finished>,
-    state: Option<State<'a>>,
+    finished: Option<&'a FinishedRequest>,
+    state: Option<TraceServerState<'a>>,
     #[serde(skip_serializing_if = "Map::is_empty")]
-    others: Map<ServerId, State<'a>>,
+    others: Map<ServerId, TraceServerState<'a>>,
 }
 
 /// The fields that only some kinds of event have.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Details<'a> {
+struct TraceEventDetails<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     action: Option<&'a Action>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    refused: Option<Why<'a>>,
+    refused: Option<TraceRefusal<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     timer: Option<Timer>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    message: Option<Message<'a>>,
+    message: Option<TraceMessage<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<DropReason>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    token: Option<Token>,
+    token: Option<WriteToken>,
     #[serde(skip_serializing_if = "Option::is_none")]
     client: Option<ClientId>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -91,44 +94,44 @@ struct Details<'a> {
 
 /// Why an action was refused, as data and as a sentence.
 #[derive(Serialize)]
-struct Why<'a> {
-    why: &'a Refusal,
+struct TraceRefusal<'a> {
+    why: &'a ActionRefusal,
     sentence: String,
 }
 
-fn details(what: &What) -> (&'static str, Details<'_>) {
-    let none = Details::default();
+fn details(what: &EventKind) -> (&'static str, TraceEventDetails<'_>) {
+    let none = TraceEventDetails::default();
     match what {
-        What::Acted { action, refused } => {
-            let refused = refused.as_ref().map(|why| Why { why, sentence: why.to_string() });
-            ("acted", Details { action: Some(action), refused, ..none })
+        EventKind::Acted { action, refused } => {
+            let refused = refused.as_ref().map(|why| TraceRefusal { why, sentence: why.to_string() });
+            ("acted", TraceEventDetails { action: Some(action), refused, ..none })
         }
-        What::Fired { timer } => ("fired", Details { timer: Some(*timer), ..none }),
-        What::Delivered { message, content } => {
-            ("delivered", Details { message: Some(Message::new(*message, content)), ..none })
+        EventKind::Fired { timer } => ("fired", TraceEventDetails { timer: Some(*timer), ..none }),
+        EventKind::Delivered { message, content } => {
+            ("delivered", TraceEventDetails { message: Some(TraceMessage::new(*message, content)), ..none })
         }
-        What::Dropped { message, content, reason } => {
-            let message = Some(Message::new(*message, content));
-            ("dropped", Details { message, reason: Some(*reason), ..none })
+        EventKind::Dropped { message, content, reason } => {
+            let message = Some(TraceMessage::new(*message, content));
+            ("dropped", TraceEventDetails { message, reason: Some(*reason), ..none })
         }
-        What::Queued { message, content } => {
-            ("queued", Details { message: Some(Message::new(*message, content)), ..none })
+        EventKind::Queued { message, content } => {
+            ("queued", TraceEventDetails { message: Some(TraceMessage::new(*message, content)), ..none })
         }
-        What::Synced { token } => ("synced", Details { token: Some(*token), ..none }),
-        What::Woke { client, serial, timed_out } => {
+        EventKind::Synced { token } => ("synced", TraceEventDetails { token: Some(*token), ..none }),
+        EventKind::Woke { client, serial, timed_out } => {
             let client = Some(*client);
             let serial = Some(*serial);
             let timed_out = Some(*timed_out);
-            ("woke", Details { client, serial, timed_out, ..none })
+            ("woke", TraceEventDetails { client, serial, timed_out, ..none })
         }
-        What::Ticked { client } => ("ticked", Details { client: Some(*client), ..none }),
+        EventKind::Ticked { client } => ("ticked", TraceEventDetails { client: Some(*client), ..none }),
     }
 }
 
-impl<W: Write> Trace<W> {
+impl<W: Write> TraceExporter<W> {
     /// Creates an exporter that writes to `out`.
-    pub fn new(out: W) -> Trace<W> {
-        Trace { out, known: Vec::new() }
+    pub fn new(out: W) -> TraceExporter<W> {
+        TraceExporter { out, known: Vec::new() }
     }
 
     fn line(&mut self, mut line: Vec<u8>) -> io::Result<()> {
@@ -141,15 +144,15 @@ impl<W: Write> Trace<W> {
         let mut others = Vec::new();
         for server in world.servers() {
             let id = server.node.id();
-            let now = server.brief();
+            let now = server.summary();
             let own = event.server == Some(id);
             let log = server.node.log();
             match self.known.get_mut(id.slot()) {
                 None => self.known.push((LogTerms::of(log), now)),
                 Some((terms, brief)) => {
                     let changed = *brief != now;
-                    if let Some(from) = rewritten(event, own, changed) {
-                        terms.follow(log, from);
+                    if let Some(from) = log_changed_from(event, own, changed) {
+                        terms.update_from(log, from);
                     }
                     *brief = now;
                     if !changed {
@@ -164,15 +167,15 @@ impl<W: Write> Trace<W> {
         others
     }
 
-    fn state<'a>(&'a self, server: &'a Server) -> State<'a> {
-        State::of(server, &self.known[server.node.id().slot()].0)
+    fn state<'a>(&'a self, server: &'a Server) -> TraceServerState<'a> {
+        TraceServerState::of(server, &self.known[server.node.id().slot()].0)
     }
 }
 
 /// Returns the first index at which a server's log may have changed. An action such as a crash or a restart
 /// may truncate it anywhere.
-fn rewritten(event: &Event, own: bool, changed: bool) -> Option<Index> {
-    let by_hand = matches!(event.what, What::Acted { .. });
+fn log_changed_from(event: &Event, own: bool, changed: bool) -> Option<Index> {
+    let by_hand = matches!(event.what, EventKind::Acted { .. });
     match event.change.as_ref().filter(|_| own && !by_hand) {
         Some(change) if change.before.first_index != change.after.first_index => Some(Index(0)),
         Some(change) => change.log_from,
@@ -180,19 +183,19 @@ fn rewritten(event: &Event, own: bool, changed: bool) -> Option<Index> {
     }
 }
 
-impl<W: Write> Listener for Trace<W> {
+impl<W: Write> ReplayListener for TraceExporter<W> {
     fn remembers(&self) -> usize {
         0
     }
 
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
         let servers = world.servers().iter();
-        self.known = servers.clone().map(|s| (LogTerms::of(s.node.log()), s.brief())).collect();
+        self.known = servers.clone().map(|s| (LogTerms::of(s.node.log()), s.summary())).collect();
         let states = Map::from_iter(servers.map(|server| (server.node.id(), self.state(server))));
         let mut packets: Vec<_> = world.network().packets().collect();
         collections::sort_by_key(&mut packets, |packet| packet.name);
 
-        let header = Header {
+        let header = TraceHeader {
             format: FORMAT,
             version: VERSION,
             semantics: SEMANTICS,
@@ -200,26 +203,26 @@ impl<W: Write> Listener for Trace<W> {
             start: &recording.start,
             end: recording.end,
             servers: states,
-            sent: packets.into_iter().map(|packet| Message::new(packet.name, &packet.content)).collect(),
+            sent: packets.into_iter().map(|packet| TraceMessage::new(packet.name, &packet.content)).collect(),
         };
         let line = serde_json::to_vec(&header)?;
         self.line(line)
     }
 
-    fn hear(&mut self, Moment { world, event, .. }: Moment) -> io::Result<()> {
+    fn hear(&mut self, ReplayedEvent { world, event, .. }: ReplayedEvent) -> io::Result<()> {
         let others = self.catch_up(world, event);
         let (kind, what) = details(&event.what);
         let own = event.server.and_then(|id| world.server(id));
 
-        let line = serde_json::to_vec(&Line {
+        let line = serde_json::to_vec(&TraceEventLine {
             id: event.id,
             at_us: event.at_us,
             kind,
             server: event.server,
             causes: causes(event),
             what,
-            guards: event.guards.iter().map(WireGuard::of).collect(),
-            wrote: own.map_or_else(Vec::new, |server| wrote(server, event)),
+            guards: event.guards.iter().map(TraceGuard::of).collect(),
+            wrote: own.map_or_else(Vec::new, |server| requested_writes(server, event)),
             sent: event.sent.iter().filter_map(|&name| sent(world.network(), name, event)).collect(),
             waiting: event.waiting,
             finished: event.finished.as_deref(),
@@ -236,19 +239,19 @@ fn causes(event: &Event) -> Vec<EventId> {
 }
 
 /// Returns the disk writes that `event` queued.
-fn wrote(server: &Server, event: &Event) -> Vec<Wrote> {
+fn requested_writes(server: &Server, event: &Event) -> Vec<TraceDiskWrite> {
     if event.wrote.is_none() {
         return Vec::new();
     }
     let asked = server.disk.queue.iter().filter(|pending| pending.cause == event.id);
-    asked.map(|pending| Wrote::of(&pending.write)).collect()
+    asked.map(|pending| TraceDiskWrite::of(&pending.write)).collect()
 }
 
 /// Returns a message that `event` put on the network, even if it will be lost. A duplicate, or a message that
 /// waited for the disk, also names the earlier event that created it.
-fn sent<'a>(network: &'a Network, name: PacketName, event: &Event) -> Option<Message<'a>> {
+fn sent<'a>(network: &'a Network, name: PacketName, event: &Event) -> Option<TraceMessage<'a>> {
     let packet = network.packet(name)?;
-    let mut message = Message::new(name, &packet.content);
+    let mut message = TraceMessage::new(name, &packet.content);
     message.written = Some(packet.cause).filter(|&cause| cause < event.id);
     Some(message)
 }

@@ -33,29 +33,29 @@ pub fn crc32(data: &[u8]) -> u32 {
 }
 
 /// Hashes a payload with 64-bit FNV-1a.
-pub(super) fn content(data: &[u8]) -> u64 {
-    more(0xcbf2_9ce4_8422_2325, data)
+pub(super) fn hash_bytes(data: &[u8]) -> u64 {
+    extend_hash(0xcbf2_9ce4_8422_2325, data)
 }
 
-fn more(before: u64, data: &[u8]) -> u64 {
+fn extend_hash(before: u64, data: &[u8]) -> u64 {
     data.iter().fold(before, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 /// Hashes a JSON value regardless of the order of object fields, which differs between servers.
-pub(super) fn value(json: &Value) -> u64 {
+pub(super) fn hash_json(json: &Value) -> u64 {
     match json {
         Value::Object(fields) => {
             // Squared, or two fields that exchange their values would often have the same sum.
-            let field = |(name, inner): (&String, &Value)| more(value(inner), name.as_bytes());
+            let field = |(name, inner): (&String, &Value)| extend_hash(hash_json(inner), name.as_bytes());
             fields
                 .iter()
                 .map(field)
-                .fold(content(b"{"), |all, one| all.wrapping_add(one.wrapping_mul(one | 1)))
+                .fold(hash_bytes(b"{"), |all, one| all.wrapping_add(one.wrapping_mul(one | 1)))
         }
         Value::Array(items) => {
-            items.iter().fold(content(b"["), |all, one| more(all, &value(one).to_le_bytes()))
+            items.iter().fold(hash_bytes(b"["), |all, one| extend_hash(all, &hash_json(one).to_le_bytes()))
         }
-        plain => content(plain.to_string().as_bytes()),
+        plain => hash_bytes(plain.to_string().as_bytes()),
     }
 }
 
@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn values_are_equal_in_any_order_of_their_fields() {
-        let number = |text: &str| value(&serde_json::from_str(text).unwrap());
+        let number = |text: &str| hash_json(&serde_json::from_str(text).unwrap());
         assert_eq!(
             number(r#"{"a":1,"b":{"c":[1,2],"d":null}}"#),
             number(r#"{"b":{"d":null,"c":[1,2]},"a":1}"#)

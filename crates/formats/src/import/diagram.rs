@@ -3,11 +3,14 @@
 //! No format gives messages an ID. So arrows are inferred from equal contents or from vector clocks, and
 //! marked if uncertain.
 
-use super::account::{Account, Fact, Message, Server, What};
-use crate::i18n::{Said, say};
+use super::cluster_log::{ClusterLog, ImportedMessage, LogFact, LogFactKind, ServerIndex};
+use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
+
+#[doc(hidden)]
+pub use crate::compat::import_diagram::*;
 
 /// The maximum number of events in a diagram. Of a longer log, those nearest to the key events are kept.
 pub const POINTS_MAX: usize = 20_000;
@@ -19,11 +22,11 @@ const LABEL_MAX: usize = 40;
 /// An event in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Point {
-    /// An index into [`Account::facts`].
+pub struct ImportedDiagramEvent {
+    /// An index into [`ClusterLog::facts`].
     pub fact: usize,
     /// The server at which the event happened.
-    pub server: Server,
+    pub server: ServerIndex,
     /// The kind of message, or the beginning of the event's text, as in the file.
     pub label: Option<String>,
     /// Describes the message sent or received. `None` for other events, which the view's steps describe.
@@ -33,12 +36,12 @@ pub struct Point {
     /// How many events were left out before this one.
     pub left_out: usize,
     /// The messages that arrive here, unless their sending was left out.
-    pub arrows: Vec<Arrow>,
+    pub arrows: Vec<ImportedMessageArrow>,
 }
 
 /// An arrow for a message, stored at the event that receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Arrow {
+pub struct ImportedMessageArrow {
     /// The index of the sending event in the diagram.
     pub from: usize,
     /// Whether only this event can have sent the message, unless the network duplicated one.
@@ -47,7 +50,7 @@ pub struct Arrow {
 
 /// Builds the diagram around the facts with the ascending indexes `steps`. It is empty if the files have
 /// neither messages nor vector clocks.
-pub(super) fn diagram(account: &Account, steps: &[usize]) -> Vec<Point> {
+pub(super) fn diagram(account: &ClusterLog, steps: &[usize]) -> Vec<ImportedDiagramEvent> {
     let facts = &account.facts;
     if facts.iter().all(|fact| label(fact).is_none()) {
         return Vec::new();
@@ -84,17 +87,17 @@ fn windows(centres: &[usize], reach: usize, count: usize) -> Vec<Range<usize>> {
     if fits || reach == 0 { all } else { windows(centres, reach * 3 / 4, count) }
 }
 
-fn label(fact: &Fact) -> Option<&str> {
+fn label(fact: &LogFact) -> Option<&str> {
     match &fact.what {
-        What::Sent { message } | What::Received { message } => Some(&message.kind),
-        What::Event { text, .. } => Some(text),
+        LogFactKind::Sent { message } | LogFactKind::Received { message } => Some(&message.kind),
+        LogFactKind::Event { text, .. } => Some(text),
         _ => None,
     }
 }
 
-fn point(account: &Account, number: usize, left_out: usize) -> Point {
+fn point(account: &ClusterLog, number: usize, left_out: usize) -> ImportedDiagramEvent {
     let fact = &account.facts[number];
-    Point {
+    ImportedDiagramEvent {
         fact: number,
         server: fact.server,
         label: label(fact).map(|label| label.chars().take(LABEL_MAX).collect()),
@@ -105,35 +108,35 @@ fn point(account: &Account, number: usize, left_out: usize) -> Point {
     }
 }
 
-fn sentence(account: &Account, what: &What) -> Option<Said> {
-    let (What::Sent { message } | What::Received { message }) = what else { return None };
-    let Message { ref kind, from, to, term, index, entries, reject, .. } = **message;
+fn sentence(account: &ClusterLog, what: &LogFactKind) -> Option<LocalizedText> {
+    let (LogFactKind::Sent { message } | LogFactKind::Received { message }) = what else { return None };
+    let ImportedMessage { ref kind, from, to, term, index, entries, reject, .. } = **message;
     let from = account.name(from);
     let to = account.name(to);
-    let sent = matches!(what, What::Sent { .. });
+    let sent = matches!(what, LogFactKind::Sent { .. });
     let fields = say!("foreign-message-fields", term, index, entries, reject);
     Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))
 }
 
 /// Returns the position of a fact in the diagram, or `None` if it is not drawn.
 #[must_use]
-pub fn point_of(points: &[Point], fact: usize) -> Option<usize> {
+pub fn point_of(points: &[ImportedDiagramEvent], fact: usize) -> Option<usize> {
     points.binary_search_by_key(&fact, |point| point.fact).ok()
 }
 
 /// The sending events of messages that can't be told apart, such as heartbeats.
 #[derive(Default)]
-struct Copies {
-    under_way: Vec<usize>,
+struct IdenticalMessages {
+    in_flight: Vec<usize>,
     last: Option<usize>,
     /// Whether several copies were in flight at once, so that a receipt can't be matched with certainty.
-    mixed: bool,
+    is_ambiguous: bool,
 }
 
-impl Copies {
+impl IdenticalMessages {
     fn send(&mut self, fact: usize) {
-        self.mixed = !self.under_way.is_empty();
-        self.under_way.push(fact);
+        self.is_ambiguous = !self.in_flight.is_empty();
+        self.in_flight.push(fact);
         self.last = Some(fact);
     }
 
@@ -141,58 +144,65 @@ impl Copies {
     /// with the earliest, one lost heartbeat would shift all later arrows. If none is in flight, the network
     /// has duplicated one.
     fn receive(&mut self) -> Option<(usize, bool)> {
-        self.under_way.pop().map(|fact| (fact, !self.mixed)).or(self.last.map(|fact| (fact, false)))
+        self.in_flight.pop().map(|fact| (fact, !self.is_ambiguous)).or(self.last.map(|fact| (fact, false)))
     }
 }
 
 /// Adds an arrow for each message that is received. Only messages equal to one in the diagram take up memory.
-fn link_messages(facts: &[Fact], points: &mut [Point]) {
+fn link_messages(facts: &[LogFact], points: &mut [ImportedDiagramEvent]) {
     let received = points.iter().filter_map(|point| match &facts[point.fact].what {
-        What::Received { message } => Some((&**message, Copies::default())),
+        LogFactKind::Received { message } => Some((&**message, IdenticalMessages::default())),
         _ => None,
     });
-    let mut all: HashMap<&Message, Copies> = received.collect();
+    let mut all: HashMap<&ImportedMessage, IdenticalMessages> = received.collect();
 
     for (number, fact) in facts.iter().enumerate() {
-        let (What::Sent { message } | What::Received { message }) = &fact.what else { continue };
+        let (LogFactKind::Sent { message } | LogFactKind::Received { message }) = &fact.what else {
+            continue;
+        };
         let Some(copies) = all.get_mut(&**message) else { continue };
-        if matches!(fact.what, What::Sent { .. }) {
+        if matches!(fact.what, LogFactKind::Sent { .. }) {
             copies.send(number);
         } else if let Some((sent, certain)) = copies.receive()
             && let Some((from, to)) = point_of(points, sent).zip(point_of(points, number))
         {
-            points[to].arrows.push(Arrow { from, certain });
+            points[to].arrows.push(ImportedMessageArrow { from, certain });
         }
     }
 }
 
 /// An entry of a vector clock. It names an event: its server, and its number there.
-type Tick = (Server, u64);
+type VectorClockEntry = (ServerIndex, u64);
 
-fn clock(fact: &Fact) -> Option<&[Tick]> {
-    if let What::Event { clock, .. } = &fact.what { Some(clock) } else { None }
+fn clock(fact: &LogFact) -> Option<&[VectorClockEntry]> {
+    if let LogFactKind::Event { clock, .. } = &fact.what { Some(clock) } else { None }
 }
 
 /// Adds arrows as ShiViz does: to each event from those that its server first learns of there.
-fn link_clocks(facts: &[Fact], points: &mut [Point]) {
-    let mut latest: HashMap<Server, &[Tick]> = HashMap::new();
+fn link_clocks(facts: &[LogFact], points: &mut [ImportedDiagramEvent]) {
+    let mut latest: HashMap<ServerIndex, &[VectorClockEntry]> = HashMap::new();
     let mut drawn = HashMap::new();
     for (number, fact) in facts.iter().enumerate() {
         let Some(clock) = clock(fact) else { continue };
         let before = latest.insert(fact.server, clock).unwrap_or_default();
         let Some(point) = point_of(points, number) else { continue };
 
-        let before: BTreeMap<Server, u64> = crate::collections::gathered(before.iter().copied());
-        let is_new = |(server, count): &Tick| *server != fact.server && before.get(server) < Some(count);
-        let news: Vec<Tick> = clock.iter().copied().filter(is_new).collect();
-        points[point].arrows = direct(&news, &drawn);
+        let before: BTreeMap<ServerIndex, u64> =
+            crate::collections::collect_by_insertion(before.iter().copied());
+        let is_new =
+            |(server, count): &VectorClockEntry| *server != fact.server && before.get(server) < Some(count);
+        let news: Vec<VectorClockEntry> = clock.iter().copied().filter(is_new).collect();
+        points[point].arrows = direct_arrows(&news, &drawn);
         drawn.extend(clock.iter().find(|tick| tick.0 == fact.server).map(|own| (*own, (point, clock))));
     }
 }
 
 /// Returns arrows from the newly learnt events `news`, except those implied transitively by another of them.
-fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> {
-    let mut left: BTreeMap<Server, u64> = crate::collections::gathered(news.iter().copied());
+fn direct_arrows(
+    news: &[VectorClockEntry],
+    drawn: &HashMap<VectorClockEntry, (usize, &[VectorClockEntry])>,
+) -> Vec<ImportedMessageArrow> {
+    let mut left: BTreeMap<ServerIndex, u64> = crate::collections::collect_by_insertion(news.iter().copied());
     for sender in news.iter().take(SENDERS_MAX) {
         for (server, count) in drawn.get(sender).into_iter().flat_map(|(_, clock)| *clock) {
             if *server != sender.0 && left.get(server).is_some_and(|new| new <= count) {
@@ -204,5 +214,5 @@ fn direct(news: &[Tick], drawn: &HashMap<Tick, (usize, &[Tick])>) -> Vec<Arrow> 
     let senders: Vec<_> = left.into_iter().take(SENDERS_MAX).map(|tick| drawn.get(&tick)).collect();
     // An event missing from the diagram may have relayed the others, so their arrows would not be direct.
     let certain = news.len() <= SENDERS_MAX && senders.iter().all(Option::is_some);
-    senders.into_iter().flatten().map(|(from, _)| Arrow { from: *from, certain }).collect()
+    senders.into_iter().flatten().map(|(from, _)| ImportedMessageArrow { from: *from, certain }).collect()
 }

@@ -5,44 +5,47 @@
 //!
 //! This module does no I/O. The pipeline is:
 //!
-//! 1. [`Intake`] reads the bytes of one file in chunks.
-//! 2. [`together`] merges the files into one [`Account`] per cluster.
-//! 3. [`judge`] checks the properties, [`story`] lists the key events, and [`View`] prepares both for
+//! 1. [`StreamReader`] reads the bytes of one file in chunks.
+//! 2. [`merge`] merges the files into one [`ClusterLog`] per cluster.
+//! 3. [`property_checks`] checks the properties, [`key_events`] lists the key events, and [`ClusterLogView`] prepares both for
 //! display.
 
-pub mod account;
-mod causes;
+mod causal_order;
 mod checksums;
-mod clock;
+pub mod cluster_log;
 pub mod diagram;
-mod draft;
-mod goal;
+mod election_causes;
+mod file_facts;
+mod goal_search;
 pub mod history;
 mod input;
-mod intake;
-mod judge;
+mod key_events;
 mod leaders;
-mod order;
-mod proto;
+mod merge;
+mod property_checks;
+mod protobuf;
 mod read;
 mod replay;
 mod rollbacks;
-mod story;
-mod tla;
-mod together;
+mod stream_reader;
+mod timestamps;
+mod tla_value;
 pub mod view;
 
-pub use account::{Account, Fact, Server, System, What};
 #[doc(hidden)]
 pub use checksums::crc32;
-pub use goal::{Sought, seek};
+pub use cluster_log::{ClusterLog, LogFact, LogFactKind, LogFormat, ServerIndex};
+pub use goal_search::{LogGoalResult, find_goal};
 pub use input::{PREVIEW, preview, text};
-pub use intake::{Intake, Reading, is_read, other_log};
-pub use judge::{Judgement, Question, Verdict, judge};
-pub use replay::{Field, Standing, standings};
-pub use story::{Line, notes, nothing_read, story, story_ends};
-pub use together::together;
-pub use view::View;
+pub use key_events::{ImportedKeyEvent, first_and_last_key_events, key_events, notes, nothing_read};
+pub use merge::merge_files;
+pub use property_checks::{LogCheck, LogCheckResult, LogVerdict, judge};
+pub use replay::{ImportedServerState, ServerStateField, final_states};
+pub use stream_reader::{ParsedFile, StreamReader, is_supported, unsupported_log_hint};
+pub use view::ClusterLogView;
 
 #[doc(hidden)]
 pub use crate::spelling::printable;
+
+#[doc(hidden)]
+pub use crate::compat::import::*;

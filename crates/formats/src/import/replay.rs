@@ -1,37 +1,40 @@
 //! Reconstructs each server's state by applying the facts of an imported log in order.
 
-use super::account::{Account, Fact, Kind, Last, Leader, Role, Server, System, What};
+use super::cluster_log::{
+    ClusterLog, ImportedEntryKind, ImportedLeader, ImportedRole, IndexAndTerm, LogFact, LogFactKind,
+    LogFormat, ServerIndex,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// An entry in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Kept {
+pub(super) struct ReconstructedEntry {
     pub(super) term: u64,
     pub(super) content: u64,
-    pub(super) kind: Kind,
+    pub(super) kind: ImportedEntryKind,
     /// The index of the fact that appended the entry.
     pub(super) fact: usize,
 }
 
 /// A server's Raft log, as far as its files show it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Log {
+pub(super) struct ReconstructedLog {
     /// The index just before the first known entry.
     pub(super) base: u64,
     base_term: Option<u64>,
-    entries: Vec<Kept>,
+    entries: Vec<ReconstructedEntry>,
     /// The first index of each run of entries with the same term.
     new_terms: Vec<u64>,
 }
 
-impl Log {
+impl ReconstructedLog {
     /// The index of the last entry.
     pub(super) fn last(&self) -> u64 {
         self.base.saturating_add(self.entries.len() as u64)
     }
 
-    pub(super) fn at(&self, index: u64) -> Option<&Kept> {
+    pub(super) fn at(&self, index: u64) -> Option<&ReconstructedEntry> {
         self.entries.get(usize::try_from(index.checked_sub(self.base.saturating_add(1))?).ok()?)
     }
 
@@ -51,13 +54,13 @@ impl Log {
     }
 
     /// Replaces the entries from `index` on with this one. After a gap, the earlier entries are forgotten.
-    fn put(&mut self, index: u64, kept: Kept) {
+    fn put(&mut self, index: u64, kept: ReconstructedEntry) {
         let place = index
             .checked_sub(self.base.saturating_add(1))
             .filter(|place| *place <= self.entries.len() as u64);
         match place {
-            Some(_) => self.cut(index.saturating_sub(1)),
-            None => *self = Log { base: index.saturating_sub(1), ..Log::default() },
+            Some(_) => self.truncate_after(index.saturating_sub(1)),
+            None => *self = ReconstructedLog { base: index.saturating_sub(1), ..ReconstructedLog::default() },
         }
 
         if self.entries.last().is_none_or(|last| last.term != kept.term) {
@@ -67,32 +70,36 @@ impl Log {
     }
 
     /// Removes the entries after `index`.
-    fn cut(&mut self, index: u64) {
+    fn truncate_after(&mut self, index: u64) {
         let kept = usize::try_from(index.saturating_sub(self.base)).unwrap_or(usize::MAX);
         self.entries.truncate(kept);
         self.new_terms.truncate(self.new_terms.partition_point(|first| *first <= index));
     }
 
     /// Applies a snapshot that ends at `last`. A log that already has that entry is kept.
-    fn cover(&mut self, last: Last) {
+    fn apply_snapshot(&mut self, last: IndexAndTerm) {
         let is_before = last.index < self.base || last.index == self.base && self.base_term.is_none();
         if !is_before && self.term(last.index) != Some(last.term) {
-            *self = Log { base: last.index, base_term: Some(last.term), ..Log::default() };
+            *self = ReconstructedLog {
+                base: last.index,
+                base_term: Some(last.term),
+                ..ReconstructedLog::default()
+            };
         }
     }
 }
 
 /// A server's state at one moment, according to one file format.
 #[derive(Clone, Debug, Default)]
-pub(super) struct State {
+pub(super) struct ReconstructedServer {
     pub(super) term: u64,
     pub(super) commit: u64,
-    pub(super) log: Log,
+    pub(super) log: ReconstructedLog,
     pub(super) log_end: Option<u64>,
-    vote: Option<(u64, Server)>,
-    pub(super) role: Option<Role>,
-    leader: Option<(u64, Server)>,
-    sources: Sources,
+    vote: Option<(u64, ServerIndex)>,
+    pub(super) role: Option<ImportedRole>,
+    leader: Option<(u64, ServerIndex)>,
+    sources: FieldSources,
     /// Whether the server has crashed or left the cluster, and has not started since.
     pub(super) down: bool,
     /// The last term that the server logged itself.
@@ -107,16 +114,16 @@ pub(super) struct State {
 
 /// A loss of persistent state across a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Rollback {
+pub(super) enum ServerRollback {
     /// The server restarted in a lower term.
     Term { was: u64, is: u64 },
     /// The server restarted without any data.
     Empty,
 }
 
-/// A field of [`Standing`], for looking up where its value comes from.
+/// A field of [`ImportedServerState`], for looking up where its value comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Field {
+pub enum ServerStateField {
     /// The server's currentTerm.
     Term,
     /// The server's role.
@@ -131,43 +138,53 @@ pub enum Field {
     Commit,
 }
 
-impl Field {
+impl ServerStateField {
     /// All fields, in the order of their declaration.
-    pub const ALL: [Field; 6] =
-        [Field::Term, Field::Role, Field::Leader, Field::Vote, Field::Last, Field::Commit];
+    pub const ALL: [ServerStateField; 6] = [
+        ServerStateField::Term,
+        ServerStateField::Role,
+        ServerStateField::Leader,
+        ServerStateField::Vote,
+        ServerStateField::Last,
+        ServerStateField::Commit,
+    ];
 }
 
 /// For each field, the fact that its value comes from.
-pub(super) type Sources = [Option<usize>; Field::ALL.len()];
+pub(super) type FieldSources = [Option<usize>; ServerStateField::ALL.len()];
 
-impl State {
+impl ReconstructedServer {
     /// Returns the loss of state that this fact reveals, if any. In formats that record the disk, a lower
     /// term is a violation instead.
-    pub(super) fn rollback(&self, what: &What) -> Option<Rollback> {
+    pub(super) fn rollback(&self, what: &LogFactKind) -> Option<ServerRollback> {
         let was = self.own_term.filter(|term| *term > 0);
         match (what, what.own_term()) {
             _ if !self.has_restarted => None,
-            (What::LogEnd { index: 0 }, _) => (was.is_some() || self.is_member).then_some(Rollback::Empty),
-            (_, Some(0)) => was.map(|_| Rollback::Empty),
-            (_, Some(is)) => was.filter(|was| *was > is).map(|was| Rollback::Term { was, is }),
+            (LogFactKind::LogEnd { index: 0 }, _) => {
+                (was.is_some() || self.is_member).then_some(ServerRollback::Empty)
+            }
+            (_, Some(0)) => was.map(|_| ServerRollback::Empty),
+            (_, Some(is)) => was.filter(|was| *was > is).map(|was| ServerRollback::Term { was, is }),
             _ => None,
         }
     }
 
     /// Notes which fields a fact is about to set.
-    fn note_sources(&mut self, what: &What, number: usize) {
-        let mut set = |field: Field| self.sources[field as usize] = Some(number);
+    fn note_sources(&mut self, what: &LogFactKind, number: usize) {
+        let mut set = |field: ServerStateField| self.sources[field as usize] = Some(number);
         if what.term().is_some_and(|term| term > self.term || self.term == 0) {
-            set(Field::Term);
+            set(ServerStateField::Term);
         }
         match what {
-            What::Role { .. } | What::Follows { .. } => set(Field::Role),
-            What::Vote { .. } => set(Field::Vote),
-            What::Entry { .. } | What::LogEnd { .. } => set(Field::Last),
-            What::Commit { index } | What::Snapshot { last: Last { index, .. } } if *index >= self.commit => {
-                set(Field::Commit)
+            LogFactKind::Role { .. } | LogFactKind::Follows { .. } => set(ServerStateField::Role),
+            LogFactKind::Vote { .. } => set(ServerStateField::Vote),
+            LogFactKind::Entry { .. } | LogFactKind::LogEnd { .. } => set(ServerStateField::Last),
+            LogFactKind::Commit { index } | LogFactKind::Snapshot { last: IndexAndTerm { index, .. } }
+                if *index >= self.commit =>
+            {
+                set(ServerStateField::Commit)
             }
-            What::Started => self.sources[Field::Commit as usize] = None,
+            LogFactKind::Started => self.sources[ServerStateField::Commit as usize] = None,
             _ => {}
         }
     }
@@ -177,15 +194,15 @@ impl State {
         if self.log.is_empty() { self.log_end } else { Some(self.log.last()) }
     }
 
-    fn apply(&mut self, fact: &Fact, number: usize, system: System) {
+    fn apply(&mut self, fact: &LogFact, number: usize, system: LogFormat) {
         if self.rollback(&fact.what).is_some() {
-            *self = State { file: self.file, ..State::default() };
+            *self = ReconstructedServer { file: self.file, ..ReconstructedServer::default() };
         }
         if let Some(term) = fact.what.own_term() {
             (self.own_term, self.has_restarted) = (Some(term), false);
         }
-        self.has_restarted |= fact.what == What::Started && !system.is_a_log();
-        self.is_member |= matches!(fact.what, What::Voters { .. });
+        self.has_restarted |= fact.what == LogFactKind::Started && !system.records_disk_state();
+        self.is_member |= matches!(fact.what, LogFactKind::Voters { .. });
 
         self.note_sources(&fact.what, number);
         if let Some(term) = fact.what.term().filter(|term| *term > self.term) {
@@ -195,31 +212,35 @@ impl State {
 
         match &fact.what {
             // After a restart, these are unknown until the server logs them again.
-            What::Started => (self.commit, self.role, self.log_end, self.down) = (0, None, None, false),
-            What::Crashed | What::Left => self.down = true,
-            What::Role { role, term } => {
+            LogFactKind::Started => {
+                (self.commit, self.role, self.log_end, self.down) = (0, None, None, false)
+            }
+            LogFactKind::Crashed | LogFactKind::Left => self.down = true,
+            LogFactKind::Role { role, term } => {
                 self.role = Some(*role);
-                if *role == Role::Leader {
+                if *role == ImportedRole::Leader {
                     self.leader = Some((*term, fact.server));
                 }
             }
-            What::Follows { term, leader } => {
-                (self.role, self.leader) = (Some(Role::Follower), Some((*term, *leader)));
+            LogFactKind::Follows { term, leader } => {
+                (self.role, self.leader) = (Some(ImportedRole::Follower), Some((*term, *leader)));
             }
-            What::Vote { term, candidate, .. } => self.vote = Some((*term, *candidate)),
-            What::Snapshot { last } => {
-                self.log.cover(*last);
+            LogFactKind::Vote { term, candidate, .. } => self.vote = Some((*term, *candidate)),
+            LogFactKind::Snapshot { last } => {
+                self.log.apply_snapshot(*last);
                 self.commit = self.commit.max(last.index);
             }
-            What::Entry { last, content, kind } => {
-                self.log
-                    .put(last.index, Kept { term: last.term, content: *content, kind: *kind, fact: number });
+            LogFactKind::Entry { last, content, kind } => {
+                self.log.put(
+                    last.index,
+                    ReconstructedEntry { term: last.term, content: *content, kind: *kind, fact: number },
+                );
             }
-            What::LogEnd { index } => {
+            LogFactKind::LogEnd { index } => {
                 self.log_end = Some(*index);
-                self.log.cut(*index);
+                self.log.truncate_after(*index);
             }
-            What::Commit { index } => self.commit = self.commit.max(*index),
+            LogFactKind::Commit { index } => self.commit = self.commit.max(*index),
             _ => {}
         }
     }
@@ -229,101 +250,108 @@ impl State {
 ///
 /// A server has a separate state for each file format, because the order of facts is exact only within one
 /// format.
-pub(super) struct Replay<'a> {
-    account: &'a Account,
-    leaders: BTreeMap<u64, Leader>,
-    states: States,
+pub(super) struct ClusterLogReplay<'a> {
+    account: &'a ClusterLog,
+    leaders: BTreeMap<u64, ImportedLeader>,
+    states: ReconstructedServers,
     /// The groups into which the network is split.
-    groups: &'a [Box<[Server]>],
+    groups: &'a [Box<[ServerIndex]>],
     /// The number of facts replayed so far.
     next: usize,
 }
 
-pub(super) type States = BTreeMap<(Server, System), State>;
+pub(super) type ReconstructedServers = BTreeMap<(ServerIndex, LogFormat), ReconstructedServer>;
 
-impl<'a> Replay<'a> {
-    pub(super) fn of(account: &'a Account) -> Replay<'a> {
-        Replay { account, leaders: account.leaders(), states: States::new(), groups: &[], next: 0 }
+impl<'a> ClusterLogReplay<'a> {
+    pub(super) fn of(account: &'a ClusterLog) -> ClusterLogReplay<'a> {
+        ClusterLogReplay {
+            account,
+            leaders: account.leaders(),
+            states: ReconstructedServers::new(),
+            groups: &[],
+            next: 0,
+        }
     }
 
     /// Calls `see` with the next fact and its server's prior state, then applies the fact. Returns `false` at
     /// the end.
-    pub(super) fn step(&mut self, see: &mut dyn FnMut(&State, usize, &'a Fact)) -> bool {
+    pub(super) fn step(&mut self, see: &mut dyn FnMut(&ReconstructedServer, usize, &'a LogFact)) -> bool {
         let Some(fact) = self.account.facts.get(self.next) else { return false };
         let file = &self.account.files[fact.file as usize];
         let state = self.states.entry((fact.server, file.system)).or_default();
         if state.file.replace(fact.file) != Some(fact.file) && file.follows_gap() {
-            state.log = Log::default();
+            state.log = ReconstructedLog::default();
         }
 
         see(state, self.next, fact);
         state.apply(fact, self.next, file.system);
 
         // Infer the term of a leader that has no file from its followers.
-        if let What::Follows { term, leader } = fact.what
-            && !file.system.is_a_log()
+        if let LogFactKind::Follows { term, leader } = fact.what
+            && !file.system.records_disk_state()
             && let state = self.states.entry((leader, file.system)).or_default()
             && state.own_term.is_none()
             && state.term < term
         {
-            (state.term, state.sources[Field::Term as usize]) = (term, Some(self.next));
+            (state.term, state.sources[ServerStateField::Term as usize]) = (term, Some(self.next));
         }
 
-        if let What::Partition { groups } = &fact.what {
+        if let LogFactKind::Partition { groups } = &fact.what {
             self.groups = groups;
         }
         self.next += 1;
         true
     }
 
-    fn of_server(&self, server: Server) -> impl Iterator<Item = (System, &State)> {
-        let all = self.states.range((server, System::FIRST)..=(server, System::LAST));
+    fn of_server(&self, server: ServerIndex) -> impl Iterator<Item = (LogFormat, &ReconstructedServer)> {
+        let all = self.states.range((server, LogFormat::FIRST)..=(server, LogFormat::LAST));
         all.map(|((_, system), state)| (*system, state))
     }
 
-    fn logs(&self, server: Server) -> impl Iterator<Item = &State> {
-        self.of_server(server).filter(|(system, _)| system.tells_logs()).map(|(_, state)| state)
+    fn logs(&self, server: ServerIndex) -> impl Iterator<Item = &ReconstructedServer> {
+        self.of_server(server).filter(|(system, _)| system.reports_log_positions()).map(|(_, state)| state)
     }
 
     /// Whether a server is known to have crashed or left.
-    pub(super) fn is_down(&self, server: Server) -> bool {
+    pub(super) fn is_down(&self, server: ServerIndex) -> bool {
         self.of_server(server).any(|(_, state)| state.down)
     }
 
     /// Whether a file that records all of a server's votes has reached `term`.
-    pub(super) fn has_every_vote(&self, server: Server, term: u64) -> bool {
-        let has_votes = |system: System| system.tells_logs() && system != System::PySyncObj;
+    pub(super) fn has_every_vote(&self, server: ServerIndex, term: u64) -> bool {
+        let has_votes = |system: LogFormat| system.reports_log_positions() && system != LogFormat::PySyncObj;
         self.of_server(server).any(|(system, state)| has_votes(system) && state.term == term && term > 0)
     }
 
     /// Returns the index of a server's side of the partition, if the network is split.
-    pub(super) fn group(&self, server: Server) -> Option<usize> {
+    pub(super) fn group(&self, server: ServerIndex) -> Option<usize> {
         self.groups.iter().position(|group| group.contains(&server))
     }
 
     /// Returns the leader of a term, if the facts so far reveal it.
-    pub(super) fn leader_of(&self, term: u64) -> Option<&Leader> {
+    pub(super) fn leader_of(&self, term: u64) -> Option<&ImportedLeader> {
         self.leaders.get(&term).filter(|leader| leader.fact < self.next)
     }
 
     /// A server's log, if any of its entries are known.
-    pub(super) fn log(&self, server: Server) -> Option<&Log> {
+    pub(super) fn log(&self, server: ServerIndex) -> Option<&ReconstructedLog> {
         self.logs(server).map(|state| &state.log).find(|log| !log.is_empty())
     }
 
     /// Combines all formats into the current known state of a server.
-    pub(super) fn standing(&self, server: Server) -> Standing {
+    pub(super) fn server_state(&self, server: ServerIndex) -> ImportedServerState {
         let own = || self.of_server(server).map(|(_, state)| state);
         let term = own().map(|state| state.term).max().unwrap_or(0);
-        let of_term =
-            |told: Option<(u64, Server)>| told.filter(|(other, _)| *other == term).map(|(_, server)| server);
+        let of_term = |told: Option<(u64, ServerIndex)>| {
+            told.filter(|(other, _)| *other == term).map(|(_, server)| server)
+        };
         let role = own().filter(|state| state.term == term).find_map(|state| state.role);
 
         // A faulty cluster can have several leaders in a term, and a restarted server no longer leads.
         let has_restarted = own().any(|state| state.has_restarted);
         let leader = match self.leader_of(term) {
             _ if self.is_down(server) => None,
-            _ if role == Some(Role::Leader) => Some(server),
+            _ if role == Some(ImportedRole::Leader) => Some(server),
             _ if let Some(followed) =
                 own().find_map(|state| of_term(state.leader)).filter(|other| *other != server) =>
             {
@@ -331,53 +359,58 @@ impl<'a> Replay<'a> {
             }
             Some(leader) if leader.server != server => Some(leader.server),
             // The leader's own file may end before its victory, or have lost that line to a compaction.
-            Some(_) if role != Some(Role::Follower) && !has_restarted => Some(server),
+            Some(_) if role != Some(ImportedRole::Follower) && !has_restarted => Some(server),
             _ => None,
         };
 
         let role = role.filter(|_| leader != Some(server));
-        let follows = leader.map(|leader| if leader == server { Role::Leader } else { Role::Follower });
-        Standing {
+        let follows =
+            leader.map(|leader| if leader == server { ImportedRole::Leader } else { ImportedRole::Follower });
+        ImportedServerState {
             server,
             term,
             role: role.or(follows).filter(|_| !self.is_down(server)),
             leader,
             vote: own().find_map(|state| of_term(state.vote)),
-            last: self.logs(server).find_map(State::last),
+            last: self.logs(server).find_map(ReconstructedServer::last),
             commit: self
                 .logs(server)
-                .filter(|state| state.sources[Field::Commit as usize].is_some())
+                .filter(|state| state.sources[ServerStateField::Commit as usize].is_some())
                 .map(|state| state.commit)
                 .max(),
         }
     }
 
     /// Returns the facts from which each field of a server's current state is known.
-    pub(super) fn sources(&self, standing: &Standing) -> Sources {
-        let Standing { server, term, .. } = *standing;
+    pub(super) fn sources(&self, standing: &ImportedServerState) -> FieldSources {
+        let ImportedServerState { server, term, .. } = *standing;
         let own = || self.of_server(server).map(|(_, state)| state).filter(|state| state.term == term);
         let role = own().find(|state| state.role.is_some());
         let elected = standing.leader.and(self.leaders.get(&term)).map(|leader| leader.fact);
-        Field::ALL.map(|field| {
-            let source = |state: &State| state.sources[field as usize];
+        ServerStateField::ALL.map(|field| {
+            let source = |state: &ReconstructedServer| state.sources[field as usize];
             match field {
-                Field::Term => own().find_map(source),
-                Field::Role => role.and_then(source).or(elected),
-                Field::Leader => {
-                    let leads = role.filter(|state| state.role == Some(Role::Leader));
-                    leads.map_or(elected, |state| state.sources[Field::Role as usize])
+                ServerStateField::Term => own().find_map(source),
+                ServerStateField::Role => role.and_then(source).or(elected),
+                ServerStateField::Leader => {
+                    let leads = role.filter(|state| state.role == Some(ImportedRole::Leader));
+                    leads.map_or(elected, |state| state.sources[ServerStateField::Role as usize])
                 }
-                Field::Vote => {
+                ServerStateField::Vote => {
                     own().find(|state| state.vote.is_some_and(|vote| vote.0 == term)).and_then(source)
                 }
-                Field::Last => self.logs(server).find(|state| state.last().is_some()).and_then(source),
-                Field::Commit => self.logs(server).max_by_key(|state| state.commit).and_then(source),
+                ServerStateField::Last => {
+                    self.logs(server).find(|state| state.last().is_some()).and_then(source)
+                }
+                ServerStateField::Commit => {
+                    self.logs(server).max_by_key(|state| state.commit).and_then(source)
+                }
             }
         })
     }
 
     /// The terms and kinds of the last entries of a server's log, at most `most` of them.
-    pub(super) fn last_entries(&self, server: Server, most: usize) -> Vec<(u64, Kind)> {
+    pub(super) fn last_entries(&self, server: ServerIndex, most: usize) -> Vec<(u64, ImportedEntryKind)> {
         let Some(log) = self.log(server) else {
             return Vec::new();
         };
@@ -389,8 +422,11 @@ impl<'a> Replay<'a> {
 }
 
 /// Calls `see` with each fact and its server's prior state. Returns the final states.
-pub(super) fn replay<'a>(account: &'a Account, mut see: impl FnMut(&State, usize, &'a Fact)) -> States {
-    let mut replay = Replay::of(account);
+pub(super) fn replay<'a>(
+    account: &'a ClusterLog,
+    mut see: impl FnMut(&ReconstructedServer, usize, &'a LogFact),
+) -> ReconstructedServers {
+    let mut replay = ClusterLogReplay::of(account);
     while replay.step(&mut see) {}
     replay.states
 }
@@ -398,17 +434,17 @@ pub(super) fn replay<'a>(account: &'a Account, mut see: impl FnMut(&State, usize
 /// What is known of a server at one moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Standing {
+pub struct ImportedServerState {
     /// The server that this state describes.
-    pub server: Server,
+    pub server: ServerIndex,
     /// The server's currentTerm; 0 if unknown.
     pub term: u64,
     /// The server's role, if the files state it or name the term's leader.
-    pub role: Option<Role>,
+    pub role: Option<ImportedRole>,
     /// The leader of the server's term.
-    pub leader: Option<Server>,
+    pub leader: Option<ServerIndex>,
     /// The candidate that the server voted for in its term.
-    pub vote: Option<Server>,
+    pub vote: Option<ServerIndex>,
     /// The index of the server's last entry.
     pub last: Option<u64>,
     /// The server's commitIndex.
@@ -417,8 +453,8 @@ pub struct Standing {
 
 /// Returns each server's known state at the end of the log.
 #[must_use]
-pub fn standings(account: &Account) -> Vec<Standing> {
-    let mut replay = Replay::of(account);
+pub fn final_states(account: &ClusterLog) -> Vec<ImportedServerState> {
+    let mut replay = ClusterLogReplay::of(account);
     while replay.step(&mut |_, _, _| {}) {}
-    (0..account.servers.len() as Server).map(|server| replay.standing(server)).collect()
+    (0..account.servers.len() as ServerIndex).map(|server| replay.server_state(server)).collect()
 }

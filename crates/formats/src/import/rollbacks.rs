@@ -1,12 +1,12 @@
 //! Finds servers that restarted in a lower term or without data. Raft assumes that this never happens, so it
 //! explains later violations.
 
-use super::account::{Account, Server};
-use super::replay::{Rollback, replay};
-use crate::i18n::{Said, say};
+use super::cluster_log::{ClusterLog, ServerIndex};
+use super::replay::{ServerRollback, replay};
+use crate::i18n::{LocalizedText, say};
 
 /// Returns all rollbacks in order, each with the index of the fact that reveals it.
-pub(super) fn rollbacks(account: &Account) -> Vec<(usize, Rollback)> {
+pub(super) fn rollbacks(account: &ClusterLog) -> Vec<(usize, ServerRollback)> {
     let mut found = Vec::new();
     replay(account, |state, number, fact| {
         found.extend(state.rollback(&fact.what).map(|rollback| (number, rollback)))
@@ -14,13 +14,13 @@ pub(super) fn rollbacks(account: &Account) -> Vec<(usize, Rollback)> {
     found
 }
 
-impl Rollback {
+impl ServerRollback {
     /// Describes the rollback as a clause without a full stop.
-    pub(super) fn said(self, account: &Account, server: Server) -> Said {
+    pub(super) fn describe(self, account: &ClusterLog, server: ServerIndex) -> LocalizedText {
         let server = account.name(server);
         match self {
-            Rollback::Term { was, is } => say!("foreign-back-in-lower-term", server, was, is),
-            Rollback::Empty => say!("foreign-back-empty", server),
+            ServerRollback::Term { was, is } => say!("foreign-back-in-lower-term", server, was, is),
+            ServerRollback::Empty => say!("foreign-back-empty", server),
         }
     }
 }

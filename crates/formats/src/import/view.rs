@@ -1,30 +1,35 @@
 //! Prepares an imported log for display: its key events as steps, each with the servers' states. The view's
 //! size is bounded, however long the log is.
 
-use super::account::{Account, File, Kind, Server, System, What, place};
-use super::diagram::{Point, diagram};
-use super::goal::seek;
-use super::judge::{Judgement, Verdict, judge};
-use super::replay::{Field, Replay, Standing};
-use super::story::{notes, story_ends};
+use super::cluster_log::{
+    ClusterLog, ImportedEntryKind, ImportedFile, LogFactKind, LogFormat, ServerIndex, place,
+};
+use super::diagram::{ImportedDiagramEvent, diagram};
+use super::goal_search::find_goal;
+use super::key_events::{first_and_last_key_events, notes};
+use super::property_checks::{LogCheckResult, LogVerdict, judge};
+use super::replay::{ClusterLogReplay, ImportedServerState, ServerStateField};
 use crate::check::goal::Goal;
 use crate::collections;
-use crate::i18n::{Said, all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, ServerId};
 use crate::spelling::printable;
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::compat::import_view::*;
 
 /// The number of key events kept from each end of a long log.
 const STEPS_KEPT: usize = 1000;
 /// The number of entries kept from the end of each log in a step.
 const ENTRIES_KEPT: usize = 48;
 /// The number of damaged places that are named for each file.
-const DAMAGE_TOLD: usize = 5;
+const DAMAGE_SHOWN: usize = 5;
 
 /// An imported log prepared for display, with all text already translated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct View {
+pub struct ClusterLogView {
     /// The system and cluster, such as "etcd, cluster f559c29cf9c42a8b".
     pub title: String,
     /// The servers' display names.
@@ -34,20 +39,20 @@ pub struct View {
     /// Caveats about the log, such as corrected clocks.
     pub notes: Vec<String>,
     /// The key events, in order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<ImportedStepView>,
     /// The space-time diagram, with a point for every step; empty if the files have neither messages nor vector clocks.
-    pub diagram: Vec<Point>,
+    pub diagram: Vec<ImportedDiagramEvent>,
     /// Whether the files have terms and roles. A ShiViz log may be of any system.
     pub is_raft: bool,
     /// The results of the property checks.
-    pub verdicts: Vec<Judged>,
+    pub verdicts: Vec<LogCheckView>,
     /// The result of the search for a goal, if one was given.
-    pub goal: Option<Found>,
+    pub goal: Option<GoalResultView>,
 }
 
 /// The result of searching an imported log for a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Found {
+pub struct GoalResultView {
     /// The result, or why there is none.
     pub sentence: String,
     /// The first step at which the goal holds.
@@ -57,13 +62,13 @@ pub struct Found {
 /// A key event of an imported log, with the changes to the servers' states.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Step {
-    /// The fact that the step describes, as an index into [`Account::facts`].
+pub struct ImportedStepView {
+    /// The fact that the step describes, as an index into [`ClusterLog::facts`].
     pub fact: usize,
     /// The time since the files' first timestamp, if known.
     pub at_us: Option<u64>,
     /// The server that the step is about.
-    pub server: Server,
+    pub server: ServerIndex,
     /// The description of the event.
     pub sentence: String,
     /// The source file and position.
@@ -75,30 +80,30 @@ pub struct Step {
     /// How many steps were left out before this one.
     pub left_out: usize,
     /// The servers that have changed since the step before.
-    pub changed: Vec<Row>,
+    pub changed: Vec<ImportedServerView>,
 }
 
 /// A server at one step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Row {
+pub struct ImportedServerView {
     /// The server's known Raft state.
     #[serde(flatten)]
-    pub standing: Standing,
+    pub standing: ImportedServerState,
     /// The terms and kinds of the server's last log entries, if the files have them.
-    pub entries: Vec<(u64, Kind)>,
+    pub entries: Vec<(u64, ImportedEntryKind)>,
     /// Whether the server is known to have crashed or left.
     pub down: bool,
     /// The index of the server's side of the partition, if the network is split.
     pub group: Option<usize>,
-    /// The source location of each of [`Field::ALL`].
+    /// The source location of each of [`ServerStateField::ALL`].
     places: Vec<Option<String>>,
 }
 
-impl Row {
+impl ImportedServerView {
     /// Returns the file and position that a field's value comes from, if the value is known.
     #[must_use]
-    pub fn place(&self, field: Field) -> Option<&str> {
+    pub fn place(&self, field: ServerStateField) -> Option<&str> {
         self.places.get(field as usize)?.as_deref()
     }
 }
@@ -106,11 +111,11 @@ impl Row {
 /// The result of a property check, for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Judged {
+pub struct LogCheckView {
     /// The check's name, or several names if they are undecided for the same reason.
     pub question: String,
     /// Whether the check passed.
-    pub verdict: Verdict,
+    pub verdict: LogVerdict,
     /// Explains the verdict.
     pub sentence: String,
     /// The step that violates the property.
@@ -119,9 +124,9 @@ pub struct Judged {
 
 /// Returns the title of an imported log: its system and cluster.
 #[must_use]
-pub fn title(account: &Account) -> Said {
+pub fn title(account: &ClusterLog) -> LocalizedText {
     let system = account.system.name();
-    let is_group = account.system.family() == System::Nats;
+    let is_group = account.system.family() == LogFormat::Nats;
     match account.cluster.as_deref() {
         Some(cluster) => {
             say!("foreign-title-cluster", is_group, system, cluster = printable(cluster).as_ref())
@@ -132,14 +137,14 @@ pub fn title(account: &Account) -> Said {
 
 /// Returns a sentence that maps `S1`, `S2`, … in goals to the servers' real names.
 #[must_use]
-pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> Said {
+pub fn goal_names<'a>(names: impl Iterator<Item = &'a String>) -> LocalizedText {
     let pairs = ServerId::first(MAX_SERVERS).zip(names).map(|(id, name)| format!("{id} = {name}"));
     say!("foreign-goal-names", names = all(pairs))
 }
 
 /// Describes how much of a file was read and skipped, then its damage.
 #[must_use]
-pub fn told(file: &File) -> Vec<Said> {
+pub fn describe_file(file: &ImportedFile) -> Vec<LocalizedText> {
     let name = file.name.as_str();
     let kind = file.system.file();
     let facts = file.facts;
@@ -151,39 +156,41 @@ pub fn told(file: &File) -> Vec<Said> {
         }
     };
 
-    let damage = file.damage.iter().take(DAMAGE_TOLD);
+    let damage = file.damage.iter().take(DAMAGE_SHOWN);
     let damage = damage
         .map(|damage| say!("foreign-damage", place = place(file, damage.at), what = damage.what.clone()));
-    let more = file.damage.len().saturating_sub(DAMAGE_TOLD);
+    let more = file.damage.len().saturating_sub(DAMAGE_SHOWN);
     let more = (more > 0).then(|| say!("foreign-more-damage", count = more));
     std::iter::once(read).chain(damage).chain(more).collect()
 }
 
-impl View {
+impl ClusterLogView {
     /// Builds the view of an imported log.
     #[must_use]
-    pub fn of(account: &Account) -> View {
-        View::with_goal(account, None)
+    pub fn of(account: &ClusterLog) -> ClusterLogView {
+        ClusterLogView::with_goal(account, None)
     }
 
     /// Builds the view, with an extra step for the first moment at which `goal` holds.
     #[must_use]
-    pub fn with_goal(account: &Account, goal: Option<&Goal>) -> View {
+    pub fn with_goal(account: &ClusterLog, goal: Option<&Goal>) -> ClusterLogView {
         let judgements = judge(account);
         let mut lines = lines(account, &judgements);
         let goal = goal.map(|goal| find(account, &judgements, goal, &mut lines));
         // Add a final step, which shows the state after all remaining facts.
-        lines.extend(account.facts.len().checked_sub(1).map(|last| Told::at(last, say!("foreign-end"))));
+        lines.extend(
+            account.facts.len().checked_sub(1).map(|last| StepDescription::at(last, say!("foreign-end"))),
+        );
 
         let steps = steps(account, lines);
-        View {
+        ClusterLogView {
             title: title(account).into(),
             servers: account.servers.iter().map(|named| named.name.clone()).collect(),
-            files: account.files.iter().flat_map(told).map(String::from).collect(),
+            files: account.files.iter().flat_map(describe_file).map(String::from).collect(),
             notes: notes(account).into_iter().map(String::from).collect(),
             verdicts: verdicts(&judgements, &steps),
             diagram: diagram(account, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
-            is_raft: account.system.tells_terms(),
+            is_raft: account.system.reports_terms(),
             steps,
             goal,
         }
@@ -191,13 +198,13 @@ impl View {
 }
 
 /// Converts the results for display. Undecided checks come last, grouped by their reason.
-fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
+fn verdicts(judgements: &[LogCheckResult], steps: &[ImportedStepView]) -> Vec<LogCheckView> {
     let (unknown, known): (Vec<_>, Vec<_>) =
-        judgements.iter().partition(|judgement| judgement.verdict == Verdict::Unknown);
+        judgements.iter().partition(|judgement| judgement.verdict == LogVerdict::Unknown);
     let answers = known.chunks(1).chain(unknown.chunk_by(|one, next| one.sentence == next.sentence));
     let verdicts = answers.map(|same| {
         let sentence = String::from(same[0].sentence.clone());
-        Judged {
+        LogCheckView {
             question: all(same.iter().map(|judgement| judgement.question.name())).to_string(),
             verdict: same[0].verdict,
             step: steps.iter().position(|step| step.violates && step.sentence == sentence),
@@ -208,29 +215,33 @@ fn verdicts(judgements: &[Judgement], steps: &[Step]) -> Vec<Judged> {
 }
 
 /// The text of a step, before the servers' states are added.
-struct Told {
+struct StepDescription {
     fact: usize,
-    sentence: Said,
+    sentence: LocalizedText,
     violates: bool,
     left_out: usize,
 }
 
-impl Told {
-    fn at(fact: usize, sentence: Said) -> Told {
-        Told { fact, sentence, violates: false, left_out: 0 }
+impl StepDescription {
+    fn at(fact: usize, sentence: LocalizedText) -> StepDescription {
+        StepDescription { fact, sentence, violates: false, left_out: 0 }
     }
 }
 
 /// Returns the key events and the violations, in order.
-fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
-    let (story, left_out) = story_ends(account, STEPS_KEPT);
-    let mut lines: Vec<Told> = story.into_iter().map(|line| Told::at(line.fact, line.sentence)).collect();
+fn lines(account: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDescription> {
+    let (story, left_out) = first_and_last_key_events(account, STEPS_KEPT);
+    let mut lines: Vec<StepDescription> =
+        story.into_iter().map(|line| StepDescription::at(line.fact, line.sentence)).collect();
     if let Some(line) = lines.get_mut(STEPS_KEPT) {
         line.left_out = left_out;
     }
 
-    for judgement in judgements.iter().filter(|judgement| judgement.verdict == Verdict::Violated) {
-        let line = |fact: &usize| Told { violates: true, ..Told::at(*fact, judgement.sentence.clone()) };
+    for judgement in judgements.iter().filter(|judgement| judgement.verdict == LogVerdict::Violated) {
+        let line = |fact: &usize| StepDescription {
+            violates: true,
+            ..StepDescription::at(*fact, judgement.sentence.clone())
+        };
         lines.extend(judgement.facts.iter().max().map(line));
     }
     collections::sort_by_key(&mut lines, |line| (line.fact, line.violates));
@@ -238,43 +249,50 @@ fn lines(account: &Account, judgements: &[Judgement]) -> Vec<Told> {
 }
 
 /// Looks for a goal, and adds a line where it holds.
-fn find(account: &Account, judgements: &[Judgement], goal: &Goal, lines: &mut Vec<Told>) -> Found {
+fn find(
+    account: &ClusterLog,
+    judgements: &[LogCheckResult],
+    goal: &Goal,
+    lines: &mut Vec<StepDescription>,
+) -> GoalResultView {
     let insert = |fact| {
         let step = lines.partition_point(|line| line.fact <= fact);
-        lines.insert(step, Told::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
+        lines.insert(step, StepDescription::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
         step
     };
-    match seek(account, judgements, goal) {
-        Ok(sought) => Found { sentence: sought.sentence(account).into(), step: sought.fact.map(insert) },
-        Err(sentence) => Found { sentence, step: None },
+    match find_goal(account, judgements, goal) {
+        Ok(sought) => {
+            GoalResultView { sentence: sought.sentence(account).into(), step: sought.fact.map(insert) }
+        }
+        Err(sentence) => GoalResultView { sentence, step: None },
     }
 }
 
 /// Replays the log to add the servers' states to each line.
-fn steps(account: &Account, lines: Vec<Told>) -> Vec<Step> {
+fn steps(account: &ClusterLog, lines: Vec<StepDescription>) -> Vec<ImportedStepView> {
     let start = account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
-    let mut replay = Replay::of(account);
+    let mut replay = ClusterLogReplay::of(account);
     let mut happened = 0;
     let mut rows = vec![None; account.servers.len()];
 
-    let step = |Told { fact: number, violates, sentence, left_out }| {
-        let starts = happened <= number && account.facts[number].what == What::Started;
+    let step = |StepDescription { fact: number, violates, sentence, left_out }| {
+        let starts = happened <= number && account.facts[number].what == LogFactKind::Started;
         while happened <= number && replay.step(&mut |_, _, _| {}) {
             happened += 1;
         }
 
         let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
-            let standing = replay.standing(server);
+            let standing = replay.server_state(server);
             let fault = (replay.is_down(server), replay.group(server));
             let now = (replay.sources(&standing), standing, replay.last_entries(server, ENTRIES_KEPT), fault);
             let (sources, standing, entries, (down, group)) =
                 (before.as_ref() != Some(&now)).then(|| before.insert(now).clone())?;
             let places = sources.map(|fact| Some(account.place(&account.facts[fact?]).into()));
-            Some(Row { standing, entries, down, group, places: places.into() })
+            Some(ImportedServerView { standing, entries, down, group, places: places.into() })
         });
 
         let fact = &account.facts[number];
-        Step {
+        ImportedStepView {
             fact: number,
             changed: now.collect(),
             at_us: fact.at_us.and_then(|at_us| at_us.checked_sub(start)?.try_into().ok()),

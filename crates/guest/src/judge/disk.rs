@@ -1,46 +1,49 @@
 //! Checks that persistent state is saved before a message reveals it, and is restored after a restart.
 
-use super::{Judge, name};
-use crate::checks::Check;
-use crate::i18n::Said;
-use crate::raft::{AppendOutcome, Body, Durable, Index, RoleName, Term};
-use crate::script::{role, terms};
-use crate::step::{Effect, Input, Mail, common_prefix};
-use crate::words::say;
+use super::{StepJudge, server_or_nobody};
+use crate::checks::JudgeCheck;
+use crate::i18n::LocalizedText;
+use crate::raft::{AppendOutcome, DurableState, Index, MessageBody, RoleName, Term};
+use crate::step::{GuestEffect, GuestInput, GuestMessage, common_prefix};
+use crate::transcript::{role, terms};
+use crate::verdict_text::say;
 
-impl Judge<'_> {
-    pub(super) fn start(&mut self) {
+impl StepJudge<'_> {
+    pub(super) fn check_restored_state(&mut self) {
         let (disk, state) = (&self.step.before, &self.step.after);
         let (check, said) = match () {
-            () if !matches!(self.step.input, Input::Start) => return,
+            () if !matches!(self.step.input, GuestInput::Start) => return,
             () if state.role != RoleName::Follower => {
-                return self.flag(
-                    Check::StartAsFollower,
+                return self.report_error(
+                    JudgeCheck::StartAsFollower,
                     say!("verdict-started-as", server = self.me, role = role(state.role)),
                 );
             }
             () if state.commit > self.context.committed => {
                 let said = say!("verdict-started-with-commit", server = self.me, commit = state.commit);
-                return self.flag(Check::StartAsFollower, said);
+                return self.report_error(JudgeCheck::StartAsFollower, said);
             }
             () if state.term != disk.term => (
-                Check::TermSurvivesCrash,
+                JudgeCheck::TermSurvivesCrash,
                 say!("verdict-started-with-term", server = self.me, own = state.term, saved = disk.term),
             ),
             () if state.vote != disk.vote => (
-                Check::VoteSurvivesCrash,
+                JudgeCheck::VoteSurvivesCrash,
                 say!(
                     "verdict-started-with-vote",
                     server = self.me,
-                    own = name(state.vote),
-                    saved = name(disk.vote)
+                    own = server_or_nobody(state.vote),
+                    saved = server_or_nobody(disk.vote)
                 ),
             ),
             () if state.log.term_at(Index(1)) == Some(Term(0)) => {
-                return self.flag(Check::NoPlaceholderEntry, say!("verdict-placeholder", server = self.me));
+                return self.report_error(
+                    JudgeCheck::NoPlaceholderEntry,
+                    say!("verdict-placeholder", server = self.me),
+                );
             }
             () if state.log != disk.log => (
-                Check::LogSurvivesCrash,
+                JudgeCheck::LogSurvivesCrash,
                 say!(
                     "verdict-started-with-log",
                     server = self.me,
@@ -50,18 +53,18 @@ impl Judge<'_> {
             ),
             () => return,
         };
-        self.flag(check, said);
+        self.report_error(check, said);
     }
 
-    pub(super) fn saving(&mut self) {
-        let tells_vote = |mail: &Mail| {
+    pub(super) fn check_persistence(&mut self) {
+        let tells_vote = |mail: &GuestMessage| {
             mail.message.term == self.step.after.term
                 && matches!(
                     mail.message.body,
-                    Body::RequestVote { .. } | Body::RequestVoteReply { granted: true, .. }
+                    MessageBody::RequestVote { .. } | MessageBody::RequestVoteReply { granted: true, .. }
                 )
         };
-        self.ledger.term.has_told_vote |= self.step.after.leads() || self.step.sent().any(tells_vote);
+        self.observed.term.has_revealed_vote |= self.step.after.leads() || self.step.sent().any(tells_vote);
         if !self.context.saves {
             return;
         }
@@ -69,45 +72,47 @@ impl Judge<'_> {
         let mut disk = &self.step.disk;
         for effect in &self.step.effects {
             match effect {
-                Effect::Save(saved) => disk = saved,
-                Effect::Send(mail) => self.promise(mail, disk),
+                GuestEffect::Save(saved) => disk = saved,
+                GuestEffect::Send(mail) => self.check_saved_before_send(mail, disk),
                 _ => {}
             }
         }
-        self.overwritten(disk);
+        self.check_overwrite(disk);
 
         let (commit, log) = (self.step.after.commit, &self.step.after.log);
-        if self.commits_anew()
+        if self.commits_new_entries()
             && common_prefix(&disk.log, log) < commit
             && !self.followers_are_majority(commit)
         {
             let said = say!("verdict-counted-unsaved", server = self.me, commit, saved = terms(&disk.log));
-            self.flag(Check::LeaderCountsSelfWhenDurable, said);
+            self.report_error(JudgeCheck::LeaderCountsSelfWhenDurable, said);
         }
     }
 
-    fn promise(&mut self, mail: &Mail, disk: &Durable) {
-        let Some((check, unsaved)) = self.unsaved(mail, disk) else { return };
+    fn check_saved_before_send(&mut self, mail: &GuestMessage, disk: &DurableState) {
+        let Some((check, unsaved)) = self.find_unsaved(mail, disk) else { return };
         let (kind, to) = (mail.kind(), mail.message.to);
-        match self.unsaved(mail, self.step.disk_after()) {
-            None => self.flag(
-                Check::ReplyAfterFsync,
+        match self.find_unsaved(mail, self.step.disk_after()) {
+            None => self.report_error(
+                JudgeCheck::ReplyAfterFsync,
                 say!("verdict-saved-late", server = self.me, kind, to, unsaved),
             ),
-            Some(_) => self.flag(check, say!("verdict-not-saved", server = self.me, kind, to, unsaved)),
+            Some(_) => {
+                self.report_error(check, say!("verdict-not-saved", server = self.me, kind, to, unsaved))
+            }
         }
     }
 
     /// Returns the state that a message relies on but the disk lacks, with the check that this breaks.
-    fn unsaved(&self, mail: &Mail, disk: &Durable) -> Option<(Check, Said)> {
+    fn find_unsaved(&self, mail: &GuestMessage, disk: &DurableState) -> Option<(JudgeCheck, LocalizedText)> {
         let (message, log) = (&mail.message, &self.step.after.log);
         let (vote, entries) = match message.body {
-            Body::RequestVote { .. } => (Some(self.me), Index(0)),
-            Body::RequestVoteReply { granted, .. } => (granted.then_some(message.to), Index(0)),
-            Body::AppendEntriesReply { prev_index, count, outcome: AppendOutcome::Success, .. } => {
-                (None, Index(prev_index.0 + count))
-            }
-            Body::AppendEntries { .. } | Body::AppendEntriesReply { .. } => (None, Index(0)),
+            MessageBody::RequestVote { .. } => (Some(self.me), Index(0)),
+            MessageBody::RequestVoteReply { granted, .. } => (granted.then_some(message.to), Index(0)),
+            MessageBody::AppendEntriesReply {
+                prev_index, count, outcome: AppendOutcome::Success, ..
+            } => (None, Index(prev_index.0 + count)),
+            MessageBody::AppendEntries { .. } | MessageBody::AppendEntriesReply { .. } => (None, Index(0)),
             _ => return None,
         };
 
@@ -116,19 +121,20 @@ impl Judge<'_> {
             None
         } else if disk.hard.term < message.term {
             Some((
-                Check::TermSurvivesCrash,
+                JudgeCheck::TermSurvivesCrash,
                 say!("verdict-unsaved-term", term = message.term, saved = disk.hard.term),
             ))
         } else if vote.is_some() && disk.hard.voted_for != vote {
-            Some((Check::VoteSurvivesCrash, say!("verdict-unsaved-vote", vote = name(vote))))
+            Some((JudgeCheck::VoteSurvivesCrash, say!("verdict-unsaved-vote", vote = server_or_nobody(vote))))
         } else {
             let missing = common_prefix(&disk.log, log).next();
-            (missing <= entries).then(|| (Check::LogSurvivesCrash, say!("verdict-unsaved-entry", missing)))
+            (missing <= entries)
+                .then(|| (JudgeCheck::LogSurvivesCrash, say!("verdict-unsaved-entry", missing)))
         }
     }
 
     /// Checks that a save does not undo a term, vote or entry that was saved earlier.
-    fn overwritten(&mut self, new: &Durable) {
+    fn check_overwrite(&mut self, new: &DurableState) {
         let (old, log) = (&self.step.disk, &self.step.after.log);
         if new.hard.term < old.hard.term || new.hard.term > self.step.after.term {
             let said = say!(
@@ -137,16 +143,16 @@ impl Judge<'_> {
                 saved = new.hard.term,
                 own = self.step.after.term
             );
-            self.flag(Check::TermSurvivesCrash, said);
+            self.report_error(JudgeCheck::TermSurvivesCrash, said);
         } else if new.hard.term == old.hard.term && old.hard.voted_for.is_some() && new.hard != old.hard {
-            let (old, vote) = (name(old.hard.voted_for), name(new.hard.voted_for));
-            self.flag(
-                Check::VoteSurvivesCrash,
+            let (old, vote) = (server_or_nobody(old.hard.voted_for), server_or_nobody(new.hard.voted_for));
+            self.report_error(
+                JudgeCheck::VoteSurvivesCrash,
                 say!("verdict-saved-wrong-vote", server = self.me, vote, old, term = new.hard.term),
             );
         } else if common_prefix(&new.log, log) < common_prefix(&old.log, log) {
-            self.flag(
-                Check::LogSurvivesCrash,
+            self.report_error(
+                JudgeCheck::LogSurvivesCrash,
                 say!("verdict-saved-wrong-log", server = self.me, saved = terms(&new.log), own = terms(log)),
             );
         }

@@ -1,15 +1,15 @@
 //! Checks how a server handles AppendEntries.
 
-use super::obligations::Duty;
-use super::{Judge, last_entry};
-use crate::checks::{Check, Cost};
-use crate::i18n::Said;
-use crate::raft::{AppendOutcome, Body, Entry, Index, Log, Message, RoleName, ServerId, Term};
-use crate::script::terms;
-use crate::step::{Step, common_prefix};
-use crate::words::{say, with_hint};
+use super::obligations::ServerObligation;
+use super::{StepJudge, last_entry};
+use crate::checks::{JudgeCheck, MistakeConsequence};
+use crate::i18n::LocalizedText;
+use crate::raft::{AppendOutcome, Entry, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
+use crate::step::{GuestStep, common_prefix};
+use crate::transcript::terms;
+use crate::verdict_text::{say, with_hint};
 
-struct Append<'a> {
+struct ReceivedAppendEntries<'a> {
     leader: ServerId,
     term: Term,
     prev_index: Index,
@@ -18,13 +18,14 @@ struct Append<'a> {
     leader_commit: Index,
 }
 
-impl Append<'_> {
-    fn of(message: &Message) -> Option<Append<'_>> {
-        let Body::AppendEntries { prev_index, prev_term, ref entries, leader_commit, .. } = message.body
+impl ReceivedAppendEntries<'_> {
+    fn of(message: &Message) -> Option<ReceivedAppendEntries<'_>> {
+        let MessageBody::AppendEntries { prev_index, prev_term, ref entries, leader_commit, .. } =
+            message.body
         else {
             return None;
         };
-        Some(Append {
+        Some(ReceivedAppendEntries {
             leader: message.from,
             term: message.term,
             prev_index,
@@ -58,66 +59,66 @@ impl Append<'_> {
 }
 
 /// Returns the log that Figure 2 requires after this step. `None` unless the input is an AppendEntries.
-pub fn allowed_log(step: &Step) -> Option<Log> {
+pub fn allowed_log(step: &GuestStep) -> Option<Log> {
     let (message, log) = (step.received()?, &step.before.log);
-    let append = Append::of(message)?;
+    let append = ReceivedAppendEntries::of(message)?;
     let fits = append.term >= step.before.term && log.term_at(append.prev_index) == Some(append.prev_term);
     Some(if fits { append.applied_to(log) } else { log.clone() })
 }
 
-impl Judge<'_> {
+impl StepJudge<'_> {
     fn answers_append(&self, success: bool) -> bool {
         self.step.replies().any(|mail| {
-            matches!(mail.message.body, Body::AppendEntriesReply { outcome, .. }
+            matches!(mail.message.body, MessageBody::AppendEntriesReply { outcome, .. }
                 if (outcome == AppendOutcome::Success) == success)
         })
     }
 
-    pub(super) fn append_request(&mut self) {
-        let Some(append) = &self.step.received().and_then(Append::of) else { return };
-        let Append { leader, term, prev_index, prev_term, .. } = *append;
+    pub(super) fn check_append_entries(&mut self) {
+        let Some(append) = &self.step.received().and_then(ReceivedAppendEntries::of) else { return };
+        let ReceivedAppendEntries { leader, term, prev_index, prev_term, .. } = *append;
         let (before, after) = (&self.step.before, &self.step.after);
         if self.answers_append(false) && self.answers_append(true) {
-            self.flag(
-                Check::StopAfterRefusal,
+            self.report_error(
+                JudgeCheck::StopAfterRefusal,
                 say!("verdict-append-refused-and-accepted", server = self.me, leader),
             );
         }
 
         if term < before.term {
             let why = say!("verdict-why-old-request", term, server = self.me, own = before.term);
-            return self.must_refuse(append, Check::RefuseStaleAppend, why, before.log.last_index());
+            return self.must_refuse(append, JudgeCheck::RefuseStaleAppend, why, before.log.last_index());
         }
 
-        self.ledger.term.leader = Some(leader);
-        self.ledger.term.leader_commit = self.ledger.term.leader_commit.max(append.leader_commit);
+        self.observed.term.leader = Some(leader);
+        self.observed.term.leader_commit = self.observed.term.leader_commit.max(append.leader_commit);
         if matches!(after.role, RoleName::Candidate | RoleName::PreCandidate) {
             let said = say!("verdict-no-step-back", server = self.me, leader, term);
-            self.note_habit(Check::CandidateStepsBack, Cost::LikeLostMessage, said);
+            self.note_habit(JudgeCheck::CandidateStepsBack, MistakeConsequence::LikeLostMessage, said);
         }
 
         match before.log.term_at(prev_index) {
             Some(own) if own == prev_term => self.must_accept(append),
-            own => self.mismatch(append, own),
+            own => self.check_mismatch(append, own),
         }
     }
 
-    fn mismatch(&mut self, append: &Append, own: Option<Term>) {
+    fn check_mismatch(&mut self, append: &ReceivedAppendEntries, own: Option<Term>) {
         let (log, prev) = (&self.step.before.log, append.prev_index);
         let (check, why, kept) = match own {
             None => {
                 let end = last_entry((log.last_term(), log.last_index()));
-                (Check::PrevLogIndex, say!("verdict-why-no-entry", prev, end), log.last_index())
+                (JudgeCheck::PrevLogIndex, say!("verdict-why-no-entry", prev, end), log.last_index())
             }
             // The entry at prevLogIndex conflicts with the leader's log, so it may be deleted at once.
             Some(own) => {
                 let why = say!("verdict-why-other-term", term = append.prev_term, prev, own);
-                (Check::PrevLogTerm, why, prev.prev())
+                (JudgeCheck::PrevLogTerm, why, prev.prev())
             }
         };
         self.must_refuse(
             append,
-            if append.entries.is_empty() { Check::HeartbeatChecked } else { check },
+            if append.entries.is_empty() { JudgeCheck::HeartbeatChecked } else { check },
             why,
             kept,
         );
@@ -125,7 +126,13 @@ impl Judge<'_> {
 
     /// Checks that an AppendEntries which must be refused has no effect, except that entries after `kept` may
     /// be deleted.
-    fn must_refuse(&mut self, append: &Append, check: Check, why: Said, kept: Index) {
+    fn must_refuse(
+        &mut self,
+        append: &ReceivedAppendEntries,
+        check: JudgeCheck,
+        why: LocalizedText,
+        kept: Index,
+    ) {
         let (before, after, leader) = (&self.step.before, &self.step.after, append.leader);
         let common = common_prefix(&before.log, &after.log);
         let changed = match () {
@@ -143,13 +150,13 @@ impl Judge<'_> {
 
         let request = || say!("verdict-append-request", leader, empty = append.entries.is_empty());
         match changed {
-            _ if self.answers_append(true) => self.flag(
+            _ if self.answers_append(true) => self.report_error(
                 check,
                 say!("verdict-append-wrongly-accepted", server = self.me, request = request(), why),
             ),
             Some(changed) if self.answers_append(false) => {
-                self.flag(
-                    Check::StopAfterRefusal,
+                self.report_error(
+                    JudgeCheck::StopAfterRefusal,
                     say!(
                         "verdict-append-refused-with-effect",
                         server = self.me,
@@ -159,7 +166,7 @@ impl Judge<'_> {
                     ),
                 );
             }
-            Some(changed) => self.flag(
+            Some(changed) => self.report_error(
                 check,
                 say!("verdict-append-with-effect", server = self.me, changed, request = request(), why),
             ),
@@ -167,8 +174,8 @@ impl Judge<'_> {
         }
     }
 
-    fn must_accept(&mut self, append: &Append) {
-        let Append { leader, term, prev_index, prev_term, .. } = *append;
+    fn must_accept(&mut self, append: &ReceivedAppendEntries) {
+        let ReceivedAppendEntries { leader, term, prev_index, prev_term, .. } = *append;
         let is_refused = self.answers_append(false);
         let expected = append.applied_to(&self.step.before.log);
         self.is_accepted = !is_refused && self.step.after.log == expected;
@@ -183,9 +190,13 @@ impl Judge<'_> {
                 prev_term
             );
             if !self.is_accepted {
-                return self.flag(Check::AcceptMatchingEntries, said);
+                return self.report_error(JudgeCheck::AcceptMatchingEntries, said);
             }
-            self.owe(Duty::Reply(self.step.number, Check::AcceptMatchingEntries, said));
+            self.add_obligation(ServerObligation::Reply(
+                self.step.number,
+                JudgeCheck::AcceptMatchingEntries,
+                said,
+            ));
         }
 
         let claimed = self.step.replies().find_map(|mail| mail.match_index());
@@ -193,30 +204,31 @@ impl Judge<'_> {
         // A follower may append only some of the entries, or none, if its reply's matchIndex says so.
         let taken = claimed.map_or(append.last_new(), |claimed| claimed.min(append.last_new()));
         let some = append.entries.get(..taken.0.saturating_sub(prev_index.0) as usize).unwrap_or_default();
-        let is_partial = *log == Append { entries: some, ..*append }.applied_to(&self.step.before.log);
+        let is_partial =
+            *log == ReceivedAppendEntries { entries: some, ..*append }.applied_to(&self.step.before.log);
         if *log != expected && !is_partial {
-            self.wrong_log(append, &expected);
+            self.report_wrong_log(append, &expected);
         }
 
-        self.ledger.term.verified =
-            self.ledger.term.verified.max(common_prefix(log, &expected).min(append.last_new()));
+        self.observed.term.verified =
+            self.observed.term.verified.max(common_prefix(log, &expected).min(append.last_new()));
         let known = self.known_match(append);
         if let Some(claimed) = claimed.filter(|claimed| *claimed > known) {
             let said = say!("verdict-match-overstated", server = self.me, claimed, leader, known);
-            self.flag(Check::MatchFromRequest, said);
+            self.report_error(JudgeCheck::MatchFromRequest, said);
         }
-        self.follower_commit(append, known);
+        self.check_follower_commit(append, known);
     }
 
     /// Returns the index up to which the log is known to match the leader's. By Log Matching, an entry of the
     /// leader's term proves a match too.
-    fn known_match(&self, append: &Append) -> Index {
+    fn known_match(&self, append: &ReceivedAppendEntries) -> Index {
         let log = &self.step.after.log;
         let own_term = if log.last_term() == append.term { log.last_index() } else { Index(0) };
-        own_term.max(self.ledger.term.verified).max(self.ledger.commit)
+        own_term.max(self.observed.term.verified).max(self.observed.commit)
     }
 
-    fn wrong_log(&mut self, append: &Append, expected: &Log) {
+    fn report_wrong_log(&mut self, append: &ReceivedAppendEntries, expected: &Log) {
         let (before, log, leader) = (&self.step.before.log, &self.step.after.log, append.leader);
         let differs = common_prefix(log, expected).next();
         let is_old = log.get(differs).is_some() && log.get(differs) == before.get(differs);
@@ -224,24 +236,27 @@ impl Judge<'_> {
             None if differs <= before.last_index() && log.get(differs).is_none() => {
                 let (first, last) = (differs, before.last_index());
                 (
-                    Check::TruncateOnlyOnConflict,
+                    JudgeCheck::TruncateOnlyOnConflict,
                     say!("verdict-deleted", server = self.me, single = first == last, first, last, leader),
                 )
             }
             Some(conflict) if is_old && differs == conflict => {
                 let theirs = expected.term_at(conflict).unwrap_or_default();
                 (
-                    Check::DeleteConflicts,
+                    JudgeCheck::DeleteConflicts,
                     say!("verdict-conflict-kept", server = self.me, conflict, leader, theirs),
                 )
             }
-            Some(conflict) if is_old => {
-                (Check::NewTailReplacesSuffix, say!("verdict-tail-kept", server = self.me, conflict, differs))
-            }
+            Some(conflict) if is_old => (
+                JudgeCheck::NewTailReplacesSuffix,
+                say!("verdict-tail-kept", server = self.me, conflict, differs),
+            ),
             None if log.last_index() > expected.last_index() => {
-                (Check::AppendOnlyNew, say!("verdict-appended-again", server = self.me, leader))
+                (JudgeCheck::AppendOnlyNew, say!("verdict-appended-again", server = self.me, leader))
             }
-            _ => (Check::AppendNewEntries, say!("verdict-wrong-entry", server = self.me, leader, differs)),
+            _ => {
+                (JudgeCheck::AppendNewEntries, say!("verdict-wrong-entry", server = self.me, leader, differs))
+            }
         };
 
         let hint = say!(
@@ -251,15 +266,15 @@ impl Judge<'_> {
             after = terms(log),
             expected = terms(expected)
         );
-        self.flag(check, with_hint(said, hint));
+        self.report_error(check, with_hint(said, hint));
     }
 
-    fn follower_commit(&mut self, append: &Append, known: Index) {
-        let (commit, told) = (self.step.after.commit, self.ledger.term.leader_commit);
-        if commit <= self.ledger.commit {
+    fn check_follower_commit(&mut self, append: &ReceivedAppendEntries, known: Index) {
+        let (commit, told) = (self.step.after.commit, self.observed.term.leader_commit);
+        if commit <= self.observed.commit {
         } else if commit > told {
-            self.flag(
-                Check::CommitUpToLeaderCommit,
+            self.report_error(
+                JudgeCheck::CommitUpToLeaderCommit,
                 say!("verdict-commit-beyond-leader", server = self.me, commit, told),
             );
         } else if commit > known {
@@ -267,10 +282,10 @@ impl Judge<'_> {
             let said = say!("verdict-commit-beyond-request", server = self.me, commit, leader, last);
             // This can't happen under a leader that always sends the whole rest of its log, so it is only a
             // note if a built-in leader sent the request.
-            if self.context.is_from_own_kind || commit > self.step.after.log.last_index() {
-                self.flag(Check::CommitUpToLastNew, said);
+            if self.context.is_from_guest || commit > self.step.after.log.last_index() {
+                self.report_error(JudgeCheck::CommitUpToLastNew, said);
             } else {
-                self.note_habit(Check::CommitUpToLastNew, Cost::SafeAmongOwnKind, said);
+                self.note_habit(JudgeCheck::CommitUpToLastNew, MistakeConsequence::SafeAmongOwnKind, said);
             }
         }
     }

@@ -1,17 +1,19 @@
 //! Checks how a leader updates its log, nextIndex, matchIndex and commitIndex, and the messages that any
 //! server sends.
 
-use super::{Judge, last_entry};
-use crate::checks::{Check, Cost};
+use super::{StepJudge, last_entry};
+use crate::checks::{JudgeCheck, MistakeConsequence};
 use crate::i18n::all;
-use crate::raft::{AppendOutcome, Body, Entry, Index, Message, MessageProtocol, Payload, RoleName, ServerId};
-use crate::script::{role, terms};
-use crate::step::{Input, State, common_prefix};
-use crate::words::{say, with_hint};
+use crate::raft::{
+    AppendOutcome, Entry, Index, Message, MessageBody, MessageProtocol, Payload, RoleName, ServerId,
+};
+use crate::step::{GuestInput, ReportedState, common_prefix};
+use crate::transcript::{role, terms};
+use crate::verdict_text::{say, with_hint};
 
 /// A reply to AppendEntries.
 #[derive(Clone, Copy)]
-struct Reply {
+struct ReceivedAppendReply {
     from: ServerId,
     is_success: bool,
     /// The index of the last entry in the answered request.
@@ -22,11 +24,11 @@ struct Reply {
     has_current_term: bool,
 }
 
-impl Judge<'_> {
-    pub(super) fn leadership(&mut self) {
+impl StepJudge<'_> {
+    pub(super) fn check_leader(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
-        let is_timer = matches!(self.step.input, Input::Timer(_));
-        let has_reason = self.told_term().is_some_and(|told| told > before.term)
+        let is_timer = matches!(self.step.input, GuestInput::Timer(_));
+        let has_reason = self.received_term().is_some_and(|told| told > before.term)
             || is_timer && self.context.uses.check_quorum
             || self.is_unknown_input();
         if before.leads() && !after.leads() && !has_reason {
@@ -38,31 +40,34 @@ impl Judge<'_> {
             );
             // Stepping down without a reason causes the step's other findings, so it is moved to the front.
             let resigns = is_timer && after.role == RoleName::Follower;
-            self.flag(Check::LeaderKeepsOffice, self.suggest_extension(said, "checkQuorum", resigns));
+            self.report_error(
+                JudgeCheck::LeaderKeepsOffice,
+                self.suggest_extension(said, "checkQuorum", resigns),
+            );
             self.findings.rotate_right(1);
         }
 
-        self.own_entries();
+        self.check_own_entries();
         if after.leads() {
             let reply = self.count_reply();
-            self.peers().for_each(|peer| self.match_index(peer, reply));
-            self.peers().for_each(|peer| self.next_index(peer, reply));
-            self.leader_commit();
+            self.peers().for_each(|peer| self.check_match_index(peer, reply));
+            self.peers().for_each(|peer| self.check_next_index(peer, reply));
+            self.check_leader_commit();
         }
     }
 
     /// Checks that, except through AppendEntries, a log only grows, and only on a leader.
-    fn own_entries(&mut self) {
+    fn check_own_entries(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         let is_append =
-            matches!(self.step.received(), Some(Message { body: Body::AppendEntries { .. }, .. }));
-        if is_append || matches!(self.step.input, Input::Start) || before.log == after.log {
+            matches!(self.step.received(), Some(Message { body: MessageBody::AppendEntries { .. }, .. }));
+        if is_append || matches!(self.step.input, GuestInput::Start) || before.log == after.log {
             return;
         }
 
         if !after.leads() {
-            return self.flag(
-                Check::OnlyLeaderAppends,
+            return self.report_error(
+                JudgeCheck::OnlyLeaderAppends,
                 say!(
                     "verdict-log-changed-unasked",
                     server = self.me,
@@ -73,8 +78,8 @@ impl Judge<'_> {
             );
         }
         if common_prefix(&before.log, &after.log) < before.log.last_index() {
-            return self.flag(
-                Check::LeaderAppendOnly,
+            return self.report_error(
+                JudgeCheck::LeaderAppendOnly,
                 say!(
                     "verdict-leader-changed-log",
                     server = self.me,
@@ -85,15 +90,15 @@ impl Judge<'_> {
         }
 
         let mut command = match &self.step.input {
-            Input::Command(payload) => Some(payload),
+            GuestInput::Command(payload) => Some(payload),
             _ => None,
         };
         for (index, Entry { term, payload }) in
             (1_u64..).zip(after.log.iter()).skip(before.log.last_index().0 as usize)
         {
             if *term != after.term {
-                self.flag(
-                    Check::AppendCommand,
+                self.report_error(
+                    JudgeCheck::AppendCommand,
                     say!(
                         "verdict-appended-wrong-term",
                         server = self.me,
@@ -109,17 +114,17 @@ impl Judge<'_> {
                 } else {
                     say!("verdict-hint-no-op")
                 };
-                self.flag(Check::AppendCommand, with_hint(said, hint));
+                self.report_error(JudgeCheck::AppendCommand, with_hint(said, hint));
             }
         }
     }
 
-    fn count_reply(&mut self) -> Option<Reply> {
-        let Input::Message(mail) = &self.step.input else { return None };
+    fn count_reply(&mut self) -> Option<ReceivedAppendReply> {
+        let GuestInput::Message(mail) = &self.step.input else { return None };
         let Message {
             from,
             term,
-            body: Body::AppendEntriesReply { asked, prev_index, count, outcome, .. },
+            body: MessageBody::AppendEntriesReply { asked, prev_index, count, outcome, .. },
             ..
         } = mail.message
         else {
@@ -129,9 +134,15 @@ impl Judge<'_> {
         let own = self.step.after.term;
         let is_success = outcome == AppendOutcome::Success;
         let end = Index(prev_index.0 + count);
-        let reply = Reply { from, is_success, end, is_current: asked == own, has_current_term: term == own };
+        let reply = ReceivedAppendReply {
+            from,
+            is_success,
+            end,
+            is_current: asked == own,
+            has_current_term: term == own,
+        };
 
-        let ledger = &mut self.ledger.term;
+        let ledger = &mut self.observed.term;
         if reply.is_current && is_success {
             let confirmed = mail.match_index().unwrap_or(end);
             let known = ledger.acknowledged.entry(from).or_default();
@@ -143,9 +154,9 @@ impl Judge<'_> {
         Some(reply)
     }
 
-    fn match_index(&mut self, peer: ServerId, reply: Option<Reply>) {
+    fn check_match_index(&mut self, peer: ServerId, reply: Option<ReceivedAppendReply>) {
         let Some(&matched) = self.step.after.matched.get(&peer) else { return };
-        let confirmed = self.ledger.acknowledged(peer);
+        let confirmed = self.observed.acknowledged(peer);
         let old = self.step.before.matched.get(&peer).copied().filter(|_| !self.step.wins());
         if let Some(old) = old.filter(|old| matched < *old) {
             let said = say!(
@@ -155,7 +166,7 @@ impl Judge<'_> {
                 old = old.to_string(),
                 matched = matched.to_string()
             );
-            self.remark(Check::MatchIndexFalls, said);
+            self.report_note(JudgeCheck::MatchIndexFalls, said);
         }
 
         if matched <= confirmed.0 as i64 {
@@ -163,16 +174,18 @@ impl Judge<'_> {
         }
 
         let (check, cause) = match reply {
-            _ if self.step.wins() => (Check::ResetMatchIndex, say!("verdict-cause-win")),
-            Some(Reply { from, .. }) if from != peer => {
-                (Check::CreditTheSender, say!("verdict-cause-other-server", from))
+            _ if self.step.wins() => (JudgeCheck::ResetMatchIndex, say!("verdict-cause-win")),
+            Some(ReceivedAppendReply { from, .. }) if from != peer => {
+                (JudgeCheck::CreditTheSender, say!("verdict-cause-other-server", from))
             }
-            Some(Reply { is_current: false, .. }) => {
-                (Check::DropStaleReplies, say!("verdict-cause-old-reply"))
+            Some(ReceivedAppendReply { is_current: false, .. }) => {
+                (JudgeCheck::DropStaleReplies, say!("verdict-cause-old-reply"))
             }
-            Some(Reply { is_success: false, .. }) => (Check::MatchFromRequest, say!("verdict-cause-refusal")),
-            Some(_) => (Check::MatchFromRequest, say!("verdict-cause-reply")),
-            None => (Check::MatchFromRequest, say!("verdict-cause-no-reply")),
+            Some(ReceivedAppendReply { is_success: false, .. }) => {
+                (JudgeCheck::MatchFromRequest, say!("verdict-cause-refusal"))
+            }
+            Some(_) => (JudgeCheck::MatchFromRequest, say!("verdict-cause-reply")),
+            None => (JudgeCheck::MatchFromRequest, say!("verdict-cause-no-reply")),
         };
         let term = self.step.after.term;
         let said = say!(
@@ -184,30 +197,33 @@ impl Judge<'_> {
             confirmed,
             term
         );
-        self.flag(check, said);
+        self.report_error(check, said);
     }
 
-    fn next_index(&mut self, peer: ServerId, reply: Option<Reply>) {
+    fn check_next_index(&mut self, peer: ServerId, reply: Option<ReceivedAppendReply>) {
         let Some(&next) = self.step.after.next.get(&peer) else { return };
         if next < 1 {
-            return self.flag(
-                Check::NextIndexAtLeastOne,
+            return self.report_error(
+                JudgeCheck::NextIndexAtLeastOne,
                 say!("verdict-next-below-one", server = self.me, peer, next = next.to_string()),
             );
         }
 
-        let confirms = |reply: &Reply| reply.from == peer && reply.is_success && reply.is_current;
-        if let Some(Reply { end, .. }) = reply.filter(|reply| confirms(reply) && next <= reply.end.0 as i64) {
+        let confirms =
+            |reply: &ReceivedAppendReply| reply.from == peer && reply.is_success && reply.is_current;
+        if let Some(ReceivedAppendReply { end, .. }) =
+            reply.filter(|reply| confirms(reply) && next <= reply.end.0 as i64)
+        {
             let said = say!("verdict-next-not-raised", server = self.me, peer, next = next.to_string(), end);
-            self.note_habit(Check::RaiseNextIndex, Cost::Slow, said);
+            self.note_habit(JudgeCheck::RaiseNextIndex, MistakeConsequence::Slow, said);
         }
 
         let old = self.step.before.next.get(&peer).copied().filter(|old| next < *old && !self.step.wins());
         let (Some(old), Some(reply)) = (old, reply.filter(|reply| !reply.is_success)) else { return };
 
         if reply.from != peer {
-            self.flag(
-                Check::CreditTheSender,
+            self.report_error(
+                JudgeCheck::CreditTheSender,
                 say!(
                     "verdict-next-for-other-server",
                     server = self.me,
@@ -219,8 +235,8 @@ impl Judge<'_> {
             );
         } else if !reply.has_current_term {
             self.note_habit(
-                Check::BackOffOnlyOnMismatch,
-                Cost::Slow,
+                JudgeCheck::BackOffOnlyOnMismatch,
+                MistakeConsequence::Slow,
                 say!(
                     "verdict-next-for-old-refusal",
                     server = self.me,
@@ -230,8 +246,8 @@ impl Judge<'_> {
                 ),
             );
         } else if !reply.is_current {
-            self.remark(
-                Check::BackOffOnOldRefusal,
+            self.report_note(
+                JudgeCheck::BackOffOnOldRefusal,
                 say!(
                     "verdict-next-for-old-request",
                     server = self.me,
@@ -244,32 +260,35 @@ impl Judge<'_> {
     }
 
     fn holders(&self, index: Index) -> Vec<ServerId> {
-        let holds = |id: &ServerId| *id == self.me || self.ledger.acknowledged(*id) >= index;
+        let holds = |id: &ServerId| *id == self.me || self.observed.acknowledged(*id) >= index;
         ServerId::first(self.context.servers).filter(holds).collect()
     }
 
     /// Whether the server, as leader, commits an entry in this step that no server had committed before.
-    pub(super) fn commits_anew(&self) -> bool {
+    pub(super) fn commits_new_entries(&self) -> bool {
         self.step.after.leads()
             && self.step.after.commit > self.step.before.commit.max(self.context.committed)
     }
 
-    fn leader_commit(&mut self) {
-        let State { commit, log, term, .. } = &self.step.after;
+    fn check_leader_commit(&mut self) {
+        let ReportedState { commit, log, term, .. } = &self.step.after;
         let is_safe =
             |index: Index| log.term_at(index) == Some(*term) && self.holders(index).len() >= self.majority();
         let holders = self.holders(*commit);
         // An entry that all servers have is safe whatever its term (§5.4.2).
         let is_everywhere = holders.len() == usize::from(self.context.servers);
-        if !self.commits_anew() || is_everywhere || (commit.0..=log.last_index().0).map(Index).any(is_safe) {
+        if !self.commits_new_entries()
+            || is_everywhere
+            || (commit.0..=log.last_index().0).map(Index).any(is_safe)
+        {
             return;
         }
 
         match log.term_at(*commit) {
             None => {
                 let end = last_entry((log.last_term(), log.last_index()));
-                self.flag(
-                    Check::CommitAfterQuorum,
+                self.report_error(
+                    JudgeCheck::CommitAfterQuorum,
                     say!("verdict-commit-beyond-log", server = self.me, commit = *commit, end),
                 );
             }
@@ -284,18 +303,18 @@ impl Judge<'_> {
                     count,
                     servers
                 );
-                self.flag(Check::CommitAfterQuorum, said);
+                self.report_error(JudgeCheck::CommitAfterQuorum, said);
             }
             Some(old) => {
                 let said =
                     say!("verdict-commit-of-old-term", server = self.me, commit = *commit, old, term = *term);
-                self.flag(Check::CommitOnlyCurrentTerm, said);
+                self.report_error(JudgeCheck::CommitOnlyCurrentTerm, said);
             }
         }
     }
 
     /// Checks that each sent message matches the sender's role, term and log.
-    pub(super) fn requests(&mut self) {
+    pub(super) fn check_sent_messages(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         for mail in self.step.sent() {
             let Message { to, term, body, .. } = &mail.message;
@@ -303,11 +322,13 @@ impl Judge<'_> {
             let stands_again =
                 before.role == RoleName::Candidate && self.step.times_out() && self.context.polls;
             let is_earlier = *term == before.term && (before.leads() && !after.leads() || stands_again);
-            if matches!(body, Body::AppendEntries { .. }) && !after.leads() && !(is_earlier && before.leads())
+            if matches!(body, MessageBody::AppendEntries { .. })
+                && !after.leads()
+                && !(is_earlier && before.leads())
             {
                 let said =
                     say!("verdict-sent-without-office", server = self.me, to = *to, role = role(after.role));
-                self.flag(Check::OnlyLeaderSends, said);
+                self.report_error(JudgeCheck::OnlyLeaderSends, said);
                 continue;
             }
 
@@ -324,17 +345,17 @@ impl Judge<'_> {
                 );
                 // A reply with a stale term is at worst dropped. But if a refusal echoes the request's term,
                 // a deposed leader mistakes it for a log mismatch.
-                let is_echo = matches!(body, Body::AppendEntriesReply { asked, outcome, .. }
+                let is_echo = matches!(body, MessageBody::AppendEntriesReply { asked, outcome, .. }
                     if asked == term && *outcome != AppendOutcome::Success);
                 if *term < sender.term && !mail.message.is_request() && !is_echo {
-                    self.note_habit(Check::SendCurrentTerm, Cost::LikeLostMessage, said);
+                    self.note_habit(JudgeCheck::SendCurrentTerm, MistakeConsequence::LikeLostMessage, said);
                 } else {
-                    self.flag(Check::SendCurrentTerm, said);
+                    self.report_error(JudgeCheck::SendCurrentTerm, said);
                 }
             }
 
             match body {
-                Body::RequestVote { last_index, last_term, .. } => {
+                MessageBody::RequestVote { last_index, last_term, .. } => {
                     let own = (sender.log.last_term(), sender.log.last_index());
                     if (*last_term, *last_index) != own {
                         let said = say!(
@@ -344,16 +365,23 @@ impl Judge<'_> {
                             last_term = *last_term,
                             end = last_entry(own)
                         );
-                        self.flag(Check::DescribeLastEntry, said);
+                        self.report_error(JudgeCheck::DescribeLastEntry, said);
                     }
                 }
-                _ => self.sent_entries(*to, body, sender),
+                _ => self.check_sent_entries(*to, body, sender),
             }
         }
     }
 
-    fn sent_entries(&mut self, to: ServerId, body: &Body, State { log, commit, .. }: &State) {
-        let Body::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } = body else { return };
+    fn check_sent_entries(
+        &mut self,
+        to: ServerId,
+        body: &MessageBody,
+        ReportedState { log, commit, .. }: &ReportedState,
+    ) {
+        let MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit, .. } = body else {
+            return;
+        };
         let is_foreign = |(index, entry): &(u64, &Entry)| log.get(Index(*index)) != Some(entry);
         if log.term_at(*prev_index) != Some(*prev_term) {
             let (server, prev_index, prev_term) = (self.me, *prev_index, *prev_term);
@@ -368,14 +396,14 @@ impl Judge<'_> {
                     end = last_entry((log.last_term(), log.last_index()))
                 ),
             };
-            self.flag(Check::DescribePreviousEntry, said);
+            self.report_error(JudgeCheck::DescribePreviousEntry, said);
         } else if let Some((index, _)) = (prev_index.0 + 1..).zip(entries.iter()).find(is_foreign) {
             let said =
                 say!("verdict-sent-wrong-entries", server = self.me, to, prev_index = *prev_index, index);
-            self.flag(Check::SendOwnEntries, said);
+            self.report_error(JudgeCheck::SendOwnEntries, said);
         } else if leader_commit > commit {
-            self.flag(
-                Check::SendCommitIndex,
+            self.report_error(
+                JudgeCheck::SendCommitIndex,
                 say!(
                     "verdict-sent-wrong-commit",
                     server = self.me,

@@ -19,77 +19,88 @@ mod voter;
 pub use follower::allowed_log;
 
 use crate::check::Violation;
-use crate::checks::{Check, Cost, Kind};
-use crate::i18n::{Arg, Said};
-use crate::naming::Naming;
+use crate::checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
+use crate::i18n::{LocalizedText, TextArgument};
+use crate::naming::FieldNaming;
 use crate::raft::{Index, MessageProtocol, ServerId, Term};
-use crate::step::{Input, OpenRequest, Step, Uses};
-use crate::words::{say, with_hint};
+use crate::step::{DeclaredExtensions, GuestInput, GuestStep, UnansweredRequest};
+use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A problem found in a server under test.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    pub check: Check,
-    pub kind: Kind,
+pub struct JudgeFinding {
+    pub check: JudgeCheck,
+    pub kind: FindingSeverity,
     /// What happened, with the values that were compared.
-    pub sentence: Arg,
+    pub sentence: TextArgument,
     /// How many other mistakes would explain the step as well. The least ambiguous finding is reported.
-    pub doubt: usize,
+    pub ambiguity: usize,
     pub server: Option<ServerId>,
     /// The minor consequence, if this is a harmless deviation from Figure 2.
-    pub habit: Option<Cost>,
+    pub habit: Option<MistakeConsequence>,
 }
 
-impl Finding {
-    pub fn new(check: Check, server: impl Into<Option<ServerId>>, sentence: Arg) -> Finding {
-        Finding { check, kind: Kind::Error, sentence, doubt: 0, server: server.into(), habit: None }
+impl JudgeFinding {
+    pub fn new(
+        check: JudgeCheck,
+        server: impl Into<Option<ServerId>>,
+        sentence: TextArgument,
+    ) -> JudgeFinding {
+        JudgeFinding {
+            check,
+            kind: FindingSeverity::Error,
+            sentence,
+            ambiguity: 0,
+            server: server.into(),
+            habit: None,
+        }
     }
 
-    pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> Finding {
+    pub fn of_violation(violation: &Violation, server: Option<ServerId>) -> JudgeFinding {
         let (property, what) = (violation.property.name(), violation.sentence.clone());
-        Finding::new(Check::Property, server, say!("verdict-violated", property, what).into())
+        JudgeFinding::new(JudgeCheck::Property, server, say!("verdict-violated", property, what).into())
     }
 
-    pub fn into_habit(self, cost: Cost) -> Finding {
-        Finding { kind: Kind::Note, habit: Some(cost), ..self }
+    pub fn into_habit(self, cost: MistakeConsequence) -> JudgeFinding {
+        JudgeFinding { kind: FindingSeverity::Note, habit: Some(cost), ..self }
     }
 
-    pub fn cost(&self) -> Cost {
+    pub fn cost(&self) -> MistakeConsequence {
         self.habit.unwrap_or(self.check.cost())
     }
 }
 
 /// The facts observed about one server since it started, kept independently of the state that it reports.
 #[derive(Debug, Default)]
-pub struct Ledger {
+pub struct ServerObservations {
     /// The server's running timers, each with the earliest time at which it can fire.
     pub timers: BTreeMap<String, u64>,
-    pub open: VecDeque<OpenRequest>,
+    pub open: VecDeque<UnansweredRequest>,
     /// The highest index that the server has applied.
     pub applied: Index,
     /// The highest commitIndex that the server has reported.
     commit: Index,
     /// The peers that granted this server a vote in an earlier term.
     old_votes: Vec<ServerId>,
-    pub term: TermLedger,
+    pub term: TermObservations,
 }
 
-impl Ledger {
+impl ServerObservations {
     /// Returns the index up to which a follower has acknowledged this leader's log.
     pub fn acknowledged(&self, peer: ServerId) -> Index {
         self.term.acknowledged.get(&peer).copied().unwrap_or_default()
     }
 
     /// Whether the server has deferred work, such as a reply, to one of its timers.
-    pub fn has_duties(&self) -> bool {
-        !self.term.duties.is_empty()
+    pub fn has_obligations(&self) -> bool {
+        !self.term.obligations.is_empty()
     }
 }
 
 /// The facts observed about one server in its current term.
 #[derive(Debug, Default)]
-pub struct TermLedger {
+pub struct TermObservations {
     /// Granted votes, with duplicates.
     pub votes: Vec<ServerId>,
     refusals: Vec<ServerId>,
@@ -106,84 +117,93 @@ pub struct TermLedger {
     /// The peers that were sent RequestVote.
     asked: BTreeSet<ServerId>,
     /// The peers that were sent AppendEntries.
-    told: BTreeSet<ServerId>,
-    duties: Vec<obligations::OpenDuty>,
+    sent_append: BTreeSet<ServerId>,
+    obligations: Vec<obligations::PendingObligation>,
     /// Whether the server has revealed its vote, by a message or by becoming leader.
-    pub has_told_vote: bool,
+    pub has_revealed_vote: bool,
 }
 
 /// The cluster's facts and the test's settings that are needed to check a step.
 #[derive(Clone, Copy, Debug)]
-pub struct Context {
+pub struct JudgeContext {
     pub servers: u8,
-    pub uses: Uses,
-    pub naming: Naming,
+    pub uses: DeclaredExtensions,
+    pub naming: FieldNaming,
     /// Whether the server polls its election timeout instead of setting the `election` timer.
     pub polls: bool,
     /// How long required work, such as a reply, may be deferred. With `None`, as long as any timer runs.
-    pub patience_us: Option<u64>,
+    pub max_delay_us: Option<u64>,
     /// Whether the input came from another instance of the tested implementation.
-    pub is_from_own_kind: bool,
+    pub is_from_guest: bool,
     /// Whether the server must persist its own state, which early stages do for it.
     pub saves: bool,
     /// The highest index that any server has committed.
     pub committed: Index,
 }
 
-struct Judge<'a> {
-    step: &'a Step,
+struct StepJudge<'a> {
+    step: &'a GuestStep,
     me: ServerId,
-    context: Context,
-    ledger: &'a mut Ledger,
-    findings: Vec<Finding>,
+    context: JudgeContext,
+    observed: &'a mut ServerObservations,
+    findings: Vec<JudgeFinding>,
     /// Whether the server has given its vote to this step's request, or taken its entries.
     is_accepted: bool,
 }
 
 /// Checks one step, and returns all findings, causes before their consequences.
-pub fn judge(step: &Step, context: Context, ledger: &mut Ledger) -> Vec<Finding> {
-    if matches!(step.input, Input::Start) {
-        *ledger = Ledger::default();
+pub fn judge(step: &GuestStep, context: JudgeContext, ledger: &mut ServerObservations) -> Vec<JudgeFinding> {
+    if matches!(step.input, GuestInput::Start) {
+        *ledger = ServerObservations::default();
     } else if step.after.term != step.before.term {
         let ended = std::mem::take(&mut ledger.term);
         ledger.old_votes.extend(ended.votes);
     }
 
-    let mut judge =
-        Judge { step, me: step.server, context, ledger, findings: Vec::new(), is_accepted: false };
-    judge.start();
-    judge.term();
-    judge.vote_request();
-    judge.candidacy();
-    judge.vote();
-    judge.vote_count();
-    judge.append_request();
-    judge.leadership();
-    judge.commit_index();
-    judge.requests();
-    judge.timers();
-    judge.late_replies();
-    judge.duties();
-    judge.applying();
-    judge.saving();
+    let mut judge = StepJudge {
+        step,
+        me: step.server,
+        context,
+        observed: ledger,
+        findings: Vec::new(),
+        is_accepted: false,
+    };
+    judge.check_restored_state();
+    judge.check_term();
+    judge.check_request_vote();
+    judge.check_election_start();
+    judge.check_voted_for();
+    judge.check_vote_count();
+    judge.check_append_entries();
+    judge.check_leader();
+    judge.check_commit_index();
+    judge.check_sent_messages();
+    judge.check_timers();
+    judge.check_late_replies();
+    judge.check_obligations();
+    judge.check_applied();
+    judge.check_persistence();
     judge.findings
 }
 
-impl Judge<'_> {
-    fn flag(&mut self, check: Check, said: Said) {
-        self.flag_doubtful(check, 0, said);
+impl StepJudge<'_> {
+    fn report_error(&mut self, check: JudgeCheck, said: LocalizedText) {
+        self.report_ambiguous_error(check, 0, said);
     }
 
-    fn remark(&mut self, check: Check, said: Said) {
-        self.findings.push(Finding { kind: Kind::Note, ..Finding::new(check, self.me, said.into()) });
+    fn report_note(&mut self, check: JudgeCheck, said: LocalizedText) {
+        self.findings.push(JudgeFinding {
+            kind: FindingSeverity::Note,
+            ..JudgeFinding::new(check, self.me, said.into())
+        });
     }
 
-    fn note_habit(&mut self, check: Check, cost: Cost, said: Said) {
-        self.findings.push(Finding::new(check, self.me, said.into()).into_habit(cost));
+    fn note_habit(&mut self, check: JudgeCheck, cost: MistakeConsequence, said: LocalizedText) {
+        self.findings.push(JudgeFinding::new(check, self.me, said.into()).into_habit(cost));
     }
 
     /// Adds a hint on how to declare an extension such as PreVote, if the server appears to use it.
-    fn suggest_extension(&self, said: Said, extension: &str, looks_like_it: bool) -> Said {
+    fn suggest_extension(&self, said: LocalizedText, extension: &str, looks_like_it: bool) -> LocalizedText {
         let (naming, line) =
             (format!("{:?}", self.context.naming), self.context.naming.declaration(extension));
         if looks_like_it {
@@ -193,8 +213,9 @@ impl Judge<'_> {
         }
     }
 
-    fn flag_doubtful(&mut self, check: Check, doubt: usize, said: Said) {
-        self.findings.push(Finding { doubt, ..Finding::new(check, self.me, said.into()) });
+    fn report_ambiguous_error(&mut self, check: JudgeCheck, doubt: usize, said: LocalizedText) {
+        self.findings
+            .push(JudgeFinding { ambiguity: doubt, ..JudgeFinding::new(check, self.me, said.into()) });
     }
 
     fn majority(&self) -> usize {
@@ -212,10 +233,10 @@ impl Judge<'_> {
     }
 }
 
-fn name(server: Option<ServerId>) -> Arg {
-    server.map_or_else(|| say!("verdict-nobody").into(), Arg::from)
+fn server_or_nobody(server: Option<ServerId>) -> TextArgument {
+    server.map_or_else(|| say!("verdict-nobody").into(), TextArgument::from)
 }
 
-fn last_entry((term, index): (Term, Index)) -> Said {
+fn last_entry((term, index): (Term, Index)) -> LocalizedText {
     say!("verdict-log-end", index, term)
 }

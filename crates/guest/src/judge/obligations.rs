@@ -2,103 +2,112 @@
 //! the first heartbeat. Such an obligation is broken once none of the server's timers fires before its
 //! deadline.
 
-use super::Judge;
-use crate::checks::{Check, Cost};
-use crate::i18n::{Said, all};
-use crate::raft::{AppendOutcome, Body, RoleName, ServerId};
-use crate::step::{ELECTION, Input, OpenRequest};
-use crate::words::{say, with_hint};
+use super::StepJudge;
+use crate::checks::{JudgeCheck, MistakeConsequence};
+use crate::i18n::{LocalizedText, all};
+use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerId};
+use crate::step::{ELECTION, GuestInput, UnansweredRequest};
+use crate::verdict_text::{say, with_hint};
 use std::collections::BTreeSet;
 
 /// How many unanswered requests are kept. A server that refuses silently leaves some unanswered forever.
 const OPEN_MAX: usize = 1000;
 
 #[derive(Clone, Debug)]
-pub(super) enum Duty {
+pub(super) enum ServerObligation {
     /// Answer the request that arrived in the step of this number. The check and the text are reported
     /// otherwise.
-    Reply(u64, Check, Said),
+    Reply(u64, JudgeCheck, LocalizedText),
     AskForVotes,
     Lead,
     SendHeartbeat,
 }
 
 #[derive(Debug)]
-pub(super) struct OpenDuty {
-    duty: Duty,
+pub(super) struct PendingObligation {
+    obligation: ServerObligation,
     since_us: u64,
 }
 
-impl Judge<'_> {
-    pub(super) fn owe(&mut self, duty: Duty) {
-        self.ledger.term.duties.push(OpenDuty { duty, since_us: self.step.at_us });
+impl StepJudge<'_> {
+    pub(super) fn add_obligation(&mut self, duty: ServerObligation) {
+        self.observed
+            .term
+            .obligations
+            .push(PendingObligation { obligation: duty, since_us: self.step.at_us });
     }
 
     /// Tracks unanswered requests, and checks that a late reply claims success only if the server accepted
     /// the request on arrival.
-    pub(super) fn late_replies(&mut self) {
+    pub(super) fn check_late_replies(&mut self) {
         for mail in self.step.sent() {
             let Some(request) = &mail.earlier else { continue };
-            self.ledger.open.retain(|open| open.id != request.id);
+            self.observed.open.retain(|open| open.id != request.id);
             let check = match mail.message.body {
-                Body::RequestVoteReply { granted: true, .. } => Check::RecordVote,
-                Body::AppendEntriesReply { outcome: AppendOutcome::Success, .. } => Check::AppendNewEntries,
+                MessageBody::RequestVoteReply { granted: true, .. } => JudgeCheck::RecordVote,
+                MessageBody::AppendEntriesReply { outcome: AppendOutcome::Success, .. } => {
+                    JudgeCheck::AppendNewEntries
+                }
                 _ => continue,
             };
             if !request.is_accepted {
                 let (to, kind) = (mail.message.to, request.mail.kind());
-                self.flag(check, say!("verdict-late-acceptance", server = self.me, to, kind));
+                self.report_error(check, say!("verdict-late-acceptance", server = self.me, to, kind));
             }
         }
 
-        if let Input::Message(mail) = &self.step.input
+        if let GuestInput::Message(mail) = &self.step.input
             && mail.message.is_request()
             && self.step.replies().next().is_none()
         {
-            let (id, term, open) = (self.step.number, self.step.after.term, &mut self.ledger.open);
-            open.push_back(OpenRequest { id, mail: mail.clone(), term, is_accepted: self.is_accepted });
+            let (id, term, open) = (self.step.number, self.step.after.term, &mut self.observed.open);
+            open.push_back(UnansweredRequest { id, mail: mail.clone(), term, is_accepted: self.is_accepted });
             open.drain(..open.len().saturating_sub(OPEN_MAX));
         }
     }
 
-    pub(super) fn duties(&mut self) {
+    pub(super) fn check_obligations(&mut self) {
         for mail in self.step.sent() {
             match mail.message.body {
-                Body::RequestVote { .. } => drop(self.ledger.term.asked.insert(mail.message.to)),
-                Body::AppendEntries { .. } => drop(self.ledger.term.told.insert(mail.message.to)),
+                MessageBody::RequestVote { .. } => drop(self.observed.term.asked.insert(mail.message.to)),
+                MessageBody::AppendEntries { .. } => {
+                    drop(self.observed.term.sent_append.insert(mail.message.to))
+                }
                 _ => {}
             }
         }
 
-        for open in std::mem::take(&mut self.ledger.term.duties) {
-            let Some((check, said)) = self.neglect(&open.duty) else { continue };
+        for open in std::mem::take(&mut self.observed.term.obligations) {
+            let Some((check, said)) = self.describe_unmet(&open.obligation) else { continue };
             if self.can_wait(&open) {
-                self.ledger.term.duties.push(open);
+                self.observed.term.obligations.push(open);
                 continue;
             }
 
             let ms = (self.step.at_us - open.since_us) / 1000;
             let said = if ms > 0 { with_hint(said, say!("verdict-hint-overdue", ms)) } else { said };
-            match open.duty {
-                Duty::SendHeartbeat => self.note_habit(check, Cost::EarlyElection, said),
-                _ => self.flag(check, said),
+            match open.obligation {
+                ServerObligation::SendHeartbeat => {
+                    self.note_habit(check, MistakeConsequence::EarlyElection, said)
+                }
+                _ => self.report_error(check, said),
             }
         }
     }
 
-    fn can_wait(&self, OpenDuty { duty, since_us }: &OpenDuty) -> bool {
+    fn can_wait(&self, PendingObligation { obligation: duty, since_us }: &PendingObligation) -> bool {
         // The first heartbeat gets half the time, because the other servers' election timers have been
         // running since they voted.
-        let share = if matches!(duty, Duty::SendHeartbeat) { 2 } else { 1 };
+        let share = if matches!(duty, ServerObligation::SendHeartbeat) { 2 } else { 1 };
         let deadline_us =
-            self.context.patience_us.map_or(u64::MAX, |patience_us| since_us + patience_us / share);
+            self.context.max_delay_us.map_or(u64::MAX, |patience_us| since_us + patience_us / share);
         let mut timers =
-            self.ledger.timers.iter().filter(|(name, _)| *name != ELECTION || self.context.polls);
+            self.observed.timers.iter().filter(|(name, _)| *name != ELECTION || self.context.polls);
         timers.any(|(_, due_us)| *due_us <= deadline_us)
     }
 
     /// Describes an obligation that is still unmet. `None` if it is met or no longer applies.
-    fn neglect(&self, duty: &Duty) -> Option<(Check, Said)> {
+    fn describe_unmet(&self, duty: &ServerObligation) -> Option<(JudgeCheck, LocalizedText)> {
         let (server, role, term) = (self.me, self.step.after.role, self.step.after.term);
         let without = |reached: &BTreeSet<ServerId>| {
             let peers: Vec<ServerId> = self.peers().filter(|peer| !reached.contains(peer)).collect();
@@ -106,19 +115,23 @@ impl Judge<'_> {
         };
 
         match (duty, role) {
-            (Duty::Reply(id, check, said), _) => {
-                self.ledger.open.iter().rev().any(|open| open.id == *id).then(|| (*check, said.clone()))
+            (ServerObligation::Reply(id, check, said), _) => {
+                self.observed.open.iter().rev().any(|open| open.id == *id).then(|| (*check, said.clone()))
             }
-            (Duty::AskForVotes, RoleName::Candidate) => {
-                let unasked = without(&self.ledger.term.asked)?;
-                Some((Check::AskAllServers, say!("verdict-not-all-asked", server, term, unasked)))
+            (ServerObligation::AskForVotes, RoleName::Candidate) => {
+                let unasked = without(&self.observed.term.asked)?;
+                Some((JudgeCheck::AskAllServers, say!("verdict-not-all-asked", server, term, unasked)))
             }
-            (Duty::Lead, RoleName::Candidate) => {
-                Some((Check::LeadOnMajority, say!("verdict-no-win", server, term, tally = self.tally())))
-            }
-            (Duty::SendHeartbeat, RoleName::Leader) => {
-                let untold = without(&self.ledger.term.told)?;
-                Some((Check::HeartbeatOnElection, say!("verdict-no-first-heartbeat", server, term, untold)))
+            (ServerObligation::Lead, RoleName::Candidate) => Some((
+                JudgeCheck::LeadOnMajority,
+                say!("verdict-no-win", server, term, tally = self.describe_votes()),
+            )),
+            (ServerObligation::SendHeartbeat, RoleName::Leader) => {
+                let untold = without(&self.observed.term.sent_append)?;
+                Some((
+                    JudgeCheck::HeartbeatOnElection,
+                    say!("verdict-no-first-heartbeat", server, term, untold),
+                ))
             }
             _ => None,
         }

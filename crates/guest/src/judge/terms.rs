@@ -1,65 +1,69 @@
 //! Checks Figure 2's rules for all servers: terms, commitIndex and applying entries.
 
-use super::Judge;
-use crate::checks::{Check, Cost};
-use crate::raft::{Body, Index, Payload, RoleName, Term};
-use crate::script::role;
-use crate::step::{Effect, Input};
-use crate::words::say;
+use super::StepJudge;
+use crate::checks::{JudgeCheck, MistakeConsequence};
+use crate::raft::{Index, MessageBody, Payload, RoleName, Term};
+use crate::step::{GuestEffect, GuestInput};
+use crate::transcript::role;
+use crate::verdict_text::say;
 
-impl Judge<'_> {
+impl StepJudge<'_> {
     /// Returns the term of the received message. `None` for a PreVote or its grant, whose term is only
     /// proposed.
-    pub(super) fn told_term(&self) -> Option<Term> {
-        let Input::Message(mail) = &self.step.input else { return None };
+    pub(super) fn received_term(&self) -> Option<Term> {
+        let GuestInput::Message(mail) = &self.step.input else { return None };
         match mail.message.body {
-            Body::PreVote { .. } | Body::PreVoteReply { granted: true, .. } => None,
+            MessageBody::PreVote { .. } | MessageBody::PreVoteReply { granted: true, .. } => None,
             _ => mail.json["term"].as_u64().map(Term),
         }
     }
 
     /// Whether the server starts an election in this step.
-    pub(super) fn stands(&self) -> bool {
+    pub(super) fn starts_election(&self) -> bool {
         let (before, after) = (&self.step.before, &self.step.after);
-        after.term > before.term && self.told_term() != Some(after.term) && after.role != RoleName::Follower
+        after.term > before.term
+            && self.received_term() != Some(after.term)
+            && after.role != RoleName::Follower
     }
 
-    pub(super) fn term(&mut self) {
+    pub(super) fn check_term(&mut self) {
         let (before, after) = (self.step.before.term, self.step.after.term);
-        if matches!(self.step.input, Input::Start) {
+        if matches!(self.step.input, GuestInput::Start) {
             return;
         }
         if after < before {
-            return self
-                .flag(Check::TermNeverFalls, say!("verdict-term-falls", server = self.me, before, after));
+            return self.report_error(
+                JudgeCheck::TermNeverFalls,
+                say!("verdict-term-falls", server = self.me, before, after),
+            );
         }
 
         let has_cause = match (&self.step.input, self.step.received().map(|message| &message.body)) {
-            (Input::Timer(_), _) | (_, Some(Body::PreVoteReply { .. })) => true,
-            _ => self.is_unknown_input() || self.told_term() == Some(after),
+            (GuestInput::Timer(_), _) | (_, Some(MessageBody::PreVoteReply { .. })) => true,
+            _ => self.is_unknown_input() || self.received_term() == Some(after),
         };
         if after > before && !has_cause {
             let said = say!("verdict-term-without-cause", server = self.me, before, after);
-            self.flag(Check::TermOnlyByRule, said);
+            self.report_error(JudgeCheck::TermOnlyByRule, said);
         }
 
-        if let Some(told) = self.told_term().filter(|told| *told > before) {
-            self.higher_term(told);
+        if let Some(told) = self.received_term().filter(|told| *told > before) {
+            self.check_higher_term(told);
         }
     }
 
-    fn higher_term(&mut self, told: Term) {
-        let Input::Message(mail) = &self.step.input else { return };
+    fn check_higher_term(&mut self, told: Term) {
+        let GuestInput::Message(mail) = &self.step.input else { return };
         let (before, after, from, kind) =
             (&self.step.before, &self.step.after, mail.message.from, mail.kind());
         let may_ignore = match mail.message.body {
-            Body::RequestVote { .. } => self.context.uses.stickiness && !self.grants(),
+            MessageBody::RequestVote { .. } => self.context.uses.stickiness && !self.grants(),
             // Many servers drop a reply to an old request unread.
-            Body::RequestVoteReply { asked, .. } => {
+            MessageBody::RequestVoteReply { asked, .. } => {
                 asked != before.term || before.role != RoleName::Candidate
             }
-            Body::AppendEntriesReply { asked, .. } => asked != before.term || !before.leads(),
-            Body::AppendEntries { .. } => false,
+            MessageBody::AppendEntriesReply { asked, .. } => asked != before.term || !before.leads(),
+            MessageBody::AppendEntries { .. } => false,
             _ => true,
         };
 
@@ -70,13 +74,20 @@ impl Judge<'_> {
             // message.
             let is_dropped = self.step.effects.is_empty() && self.step.keeps_state();
             if !mail.message.is_request() && is_dropped || self.must_refuse_vote() && !self.grants() {
-                return self.note_habit(Check::AdoptHigherTerm, Cost::LikeLostMessage, said);
+                return self.note_habit(
+                    JudgeCheck::AdoptHigherTerm,
+                    MistakeConsequence::LikeLostMessage,
+                    said,
+                );
             }
 
-            let has_leader = before.leads() || self.ledger.term.leader.is_some();
+            let has_leader = before.leads() || self.observed.term.leader.is_some();
             let is_sticky =
-                has_leader && matches!(mail.message.body, Body::RequestVote { .. }) && !self.grants();
-            self.flag(Check::AdoptHigherTerm, self.suggest_extension(said, "stickiness", is_sticky));
+                has_leader && matches!(mail.message.body, MessageBody::RequestVote { .. }) && !self.grants();
+            self.report_error(
+                JudgeCheck::AdoptHigherTerm,
+                self.suggest_extension(said, "stickiness", is_sticky),
+            );
         } else if after.term == told && after.role != RoleName::Follower && !self.is_unknown_input() {
             let said = say!(
                 "verdict-no-step-down",
@@ -87,54 +98,60 @@ impl Judge<'_> {
                 term = before.term,
                 told
             );
-            self.flag(Check::StepDownOnHigherTerm, said);
+            self.report_error(JudgeCheck::StepDownOnHigherTerm, said);
         }
     }
 
     /// Checks that commitIndex never falls, and rises only with a reason. Rises on a leader or through
     /// AppendEntries are checked elsewhere.
-    pub(super) fn commit_index(&mut self) {
+    pub(super) fn check_commit_index(&mut self) {
         let (before, after) = (self.step.before.commit, self.step.after.commit);
         let leader_commit = match self.step.received().map(|message| &message.body) {
-            Some(Body::AppendEntries { leader_commit, .. }) => Some(*leader_commit),
+            Some(MessageBody::AppendEntries { leader_commit, .. }) => Some(*leader_commit),
             _ => None,
         };
         if after < before && leader_commit.is_some_and(|told| told > before) {
             let said = say!("verdict-commit-falls-by-min", server = self.me, before, after);
-            self.remark(Check::CommitFallsByMin, said);
+            self.report_note(JudgeCheck::CommitFallsByMin, said);
         } else if after < before {
-            self.flag(Check::CommitNeverFalls, say!("verdict-commit-falls", server = self.me, before, after));
+            self.report_error(
+                JudgeCheck::CommitNeverFalls,
+                say!("verdict-commit-falls", server = self.me, before, after),
+            );
         }
 
         let is_covered = leader_commit.is_some() || self.step.after.leads();
-        if !is_covered && after > before.max(self.context.committed).max(self.ledger.term.leader_commit) {
+        if !is_covered && after > before.max(self.context.committed).max(self.observed.term.leader_commit) {
             let said = say!("verdict-commit-without-leader", server = self.me, after);
-            self.flag(Check::CommitUpToLeaderCommit, said);
+            self.report_error(JudgeCheck::CommitUpToLeaderCommit, said);
         }
-        self.ledger.commit = self.ledger.commit.max(after);
+        self.observed.commit = self.observed.commit.max(after);
     }
 
-    pub(super) fn applying(&mut self) {
+    pub(super) fn check_applied(&mut self) {
         for effect in &self.step.effects {
-            let Effect::Apply(index) = *effect else { continue };
-            let (applied, commit, log) = (self.ledger.applied, self.ledger.commit, &self.step.after.log);
+            let GuestEffect::Apply(index) = *effect else { continue };
+            let (applied, commit, log) = (self.observed.applied, self.observed.commit, &self.step.after.log);
             let is_command = |at: &Index| log.get(*at).is_some_and(|entry| entry.payload != Payload::Noop);
 
             if index > commit.min(log.last_index()) {
                 let last = log.last_index();
                 let said = say!("verdict-applied-uncommitted", server = self.me, index, commit, last);
-                self.flag(Check::ApplyOnlyCommitted, said);
+                self.report_error(JudgeCheck::ApplyOnlyCommitted, said);
             } else if index == Index(0) {
-                self.flag(Check::ApplyInOrder, say!("verdict-applied-zero", server = self.me));
+                self.report_error(JudgeCheck::ApplyInOrder, say!("verdict-applied-zero", server = self.me));
             } else if index <= applied {
-                self.flag(Check::ApplyOnce, say!("verdict-applied-again", server = self.me, index, applied));
+                self.report_error(
+                    JudgeCheck::ApplyOnce,
+                    say!("verdict-applied-again", server = self.me, index, applied),
+                );
             } else if let Some(skipped) = (applied.0 + 1..index.0).map(Index).find(is_command) {
-                self.flag(
-                    Check::ApplyInOrder,
+                self.report_error(
+                    JudgeCheck::ApplyInOrder,
                     say!("verdict-applied-out-of-order", server = self.me, index, skipped),
                 );
             }
-            self.ledger.applied = applied.max(index);
+            self.observed.applied = applied.max(index);
         }
     }
 }

@@ -1,19 +1,19 @@
 //! Checks how a server handles RequestVote, and how its votedFor changes.
 
-use super::obligations::Duty;
-use super::{Judge, last_entry, name};
-use crate::checks::{Check, Cost};
-use crate::i18n::Said;
-use crate::raft::{Body, Index, Message, ServerId, Term};
-use crate::step::Input;
-use crate::words::{say, with_hint};
+use super::obligations::ServerObligation;
+use super::{StepJudge, last_entry, server_or_nobody};
+use crate::checks::{JudgeCheck, MistakeConsequence};
+use crate::i18n::LocalizedText;
+use crate::raft::{Index, Message, MessageBody, ServerId, Term};
+use crate::step::GuestInput;
+use crate::verdict_text::{say, with_hint};
 
 /// Term and index of a log's last entry. The greater one is more up-to-date (§5.4.1).
-type End = (Term, Index);
+type LastLogPosition = (Term, Index);
 
-impl Judge<'_> {
+impl StepJudge<'_> {
     fn answers_vote(&self, granted: bool) -> bool {
-        let says = |body: &Body| matches!(body, Body::RequestVoteReply { granted: it, .. } if *it == granted);
+        let says = |body: &MessageBody| matches!(body, MessageBody::RequestVoteReply { granted: it, .. } if *it == granted);
         self.step.replies().any(|mail| says(&mail.message.body))
     }
 
@@ -24,27 +24,28 @@ impl Judge<'_> {
 
     /// Whether the input is a request for a vote that Figure 2 refuses.
     pub(super) fn must_refuse_vote(&self) -> bool {
-        self.candidate().is_some_and(|(from, term, theirs)| self.objection(from, term, theirs).is_some())
+        self.candidate()
+            .is_some_and(|(from, term, theirs)| self.reason_to_refuse(from, term, theirs).is_some())
     }
 
     /// Returns the sender, term and last log position of the received RequestVote.
-    fn candidate(&self) -> Option<(ServerId, Term, End)> {
+    fn candidate(&self) -> Option<(ServerId, Term, LastLogPosition)> {
         match *self.step.received()? {
-            Message { from, term, body: Body::RequestVote { last_index, last_term, .. }, .. } => {
+            Message { from, term, body: MessageBody::RequestVote { last_index, last_term, .. }, .. } => {
                 Some((from, term, (last_term, last_index)))
             }
             _ => None,
         }
     }
 
-    fn own_end(&self) -> End {
+    fn own_end(&self) -> LastLogPosition {
         (self.step.before.log.last_term(), self.step.before.log.last_index())
     }
 
-    pub(super) fn vote_request(&mut self) {
+    pub(super) fn check_request_vote(&mut self) {
         let Some((from, term, theirs)) = self.candidate() else { return };
         let (before, after) = (&self.step.before, &self.step.after);
-        let objection = self.objection(from, term, theirs);
+        let objection = self.reason_to_refuse(from, term, theirs);
         self.is_accepted = objection.is_none()
             && (after.term, after.vote) == (term, Some(from))
             && !self.answers_vote(false);
@@ -52,50 +53,66 @@ impl Judge<'_> {
         let votes_anew = after.vote == Some(from) && before.vote != after.vote;
         match objection {
             _ if self.answers_vote(false) && self.grants() => {
-                self.flag(
-                    Check::StopAfterRefusal,
+                self.report_error(
+                    JudgeCheck::StopAfterRefusal,
                     say!("verdict-vote-refused-and-granted", server = self.me, from),
                 );
             }
             Some((check, why)) if self.grants() => {
-                self.flag(check, say!("verdict-vote-wrongly-granted", server = self.me, from, term, why));
+                self.report_error(
+                    check,
+                    say!("verdict-vote-wrongly-granted", server = self.me, from, term, why),
+                );
             }
             Some((_, why)) if votes_anew => {
                 let said = say!("verdict-vote-set-anyway", server = self.me, from, why);
-                self.flag(Check::StopAfterRefusal, said);
+                self.report_error(JudgeCheck::StopAfterRefusal, said);
             }
-            None if !self.answers_vote(true) => self.withheld_vote(from, term, theirs),
+            None if !self.answers_vote(true) => self.check_withheld_vote(from, term, theirs),
             None if after.vote != Some(from) => {
-                let said =
-                    say!("verdict-vote-not-recorded", server = self.me, from, term, vote = name(after.vote));
-                self.flag(Check::RecordVote, said);
+                let said = say!(
+                    "verdict-vote-not-recorded",
+                    server = self.me,
+                    from,
+                    term,
+                    vote = server_or_nobody(after.vote)
+                );
+                self.report_error(JudgeCheck::RecordVote, said);
             }
             _ => {}
         }
     }
 
     /// Returns the reason why Figure 2 refuses this vote, if it does.
-    fn objection(&self, from: ServerId, term: Term, theirs: End) -> Option<(Check, Said)> {
+    fn reason_to_refuse(
+        &self,
+        from: ServerId,
+        term: Term,
+        theirs: LastLogPosition,
+    ) -> Option<(JudgeCheck, LocalizedText)> {
         let (before, own) = (&self.step.before, self.own_end());
         if term < before.term {
-            return Some((Check::RefuseStaleVoteRequest, say!("verdict-why-later-term", term = before.term)));
+            return Some((
+                JudgeCheck::RefuseStaleVoteRequest,
+                say!("verdict-why-later-term", term = before.term),
+            ));
         }
         if let Some(other) = before.vote.filter(|vote| term == before.term && *vote != from) {
-            return Some((Check::OneVotePerTerm, say!("verdict-why-voted", other)));
+            return Some((JudgeCheck::OneVotePerTerm, say!("verdict-why-voted", other)));
         }
 
         let check = match () {
             () if theirs >= own => return None,
-            () if theirs.0 == own.0 => Check::LengthBreaksTies,
-            () if theirs.1 >= own.1 => Check::LastTermFirst,
-            () => Check::LogUpToDate,
+            () if theirs.0 == own.0 => JudgeCheck::LengthBreaksTies,
+            () if theirs.1 >= own.1 => JudgeCheck::LastTermFirst,
+            () => JudgeCheck::LogUpToDate,
         };
         Some((check, say!("verdict-why-older-log", from, theirs = last_entry(theirs), own = last_entry(own))))
     }
 
-    fn withheld_vote(&mut self, from: ServerId, term: Term, theirs: End) {
+    fn check_withheld_vote(&mut self, from: ServerId, term: Term, theirs: LastLogPosition) {
         // A term that has a leader needs no more votes.
-        if self.context.uses.stickiness || self.ledger.term.leader.is_some() {
+        if self.context.uses.stickiness || self.observed.term.leader.is_some() {
             return;
         }
 
@@ -104,7 +121,7 @@ impl Judge<'_> {
             let said = say!("verdict-vote-not-repeated", server = self.me, from, term);
             // Only an explicit refusal counts, since a server that is silent may still reply later.
             if self.answers_vote(false) {
-                self.note_habit(Check::GrantVote, Cost::LikeLostMessage, said);
+                self.note_habit(JudgeCheck::GrantVote, MistakeConsequence::LikeLostMessage, said);
             }
             return;
         }
@@ -120,39 +137,41 @@ impl Judge<'_> {
         );
         let is_kept = term > before.term && self.step.after.vote == before.vote;
         match before.vote.filter(|vote| *vote != from || is_kept) {
-            _ if self.is_accepted => self.owe(Duty::Reply(self.step.number, Check::GrantVote, said)),
+            _ if self.is_accepted => {
+                self.add_obligation(ServerObligation::Reply(self.step.number, JudgeCheck::GrantVote, said))
+            }
             Some(old) => {
                 let hint = say!("verdict-hint-old-vote", old, term = before.term);
-                self.flag(Check::ClearVoteInNewTerm, with_hint(said, hint));
+                self.report_error(JudgeCheck::ClearVoteInNewTerm, with_hint(said, hint));
             }
             None if theirs.1 < own.1 => {
-                self.flag(Check::LastTermFirst, with_hint(said, say!("verdict-hint-term-first")))
+                self.report_error(JudgeCheck::LastTermFirst, with_hint(said, say!("verdict-hint-term-first")))
             }
-            None => self.flag(Check::GrantVote, said),
+            None => self.report_error(JudgeCheck::GrantVote, said),
         }
     }
 
-    pub(super) fn vote(&mut self) {
+    pub(super) fn check_voted_for(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
-        if matches!(self.step.input, Input::Start) || self.stands() {
+        if matches!(self.step.input, GuestInput::Start) || self.starts_election() {
             return;
         }
 
         // Some servers store the leader in votedFor, which is harmless.
         let sender =
             self.step.received().filter(|it| it.term == after.term && it.is_request()).map(|it| it.from);
-        let (old, new, term) = (name(before.vote), name(after.vote), after.term);
+        let (old, new, term) = (server_or_nobody(before.vote), server_or_nobody(after.vote), after.term);
         if after.term == before.term && before.vote.is_some() && after.vote != before.vote {
-            self.flag(
-                Check::VoteKeptWithinTerm,
+            self.report_error(
+                JudgeCheck::VoteKeptWithinTerm,
                 say!("verdict-vote-changed", server = self.me, old, new, term),
             );
         } else if after.vote.is_none() || after.vote == sender {
         } else if after.term > before.term && after.vote == before.vote {
             let said = say!("verdict-vote-kept", server = self.me, old, before = before.term, term);
-            self.flag(Check::ClearVoteInNewTerm, said);
+            self.report_error(JudgeCheck::ClearVoteInNewTerm, said);
         } else if after.vote != before.vote && !self.step.is_election_timeout() {
-            self.flag(Check::RecordVote, say!("verdict-vote-unasked", server = self.me, new));
+            self.report_error(JudgeCheck::RecordVote, say!("verdict-vote-unasked", server = self.me, new));
         }
     }
 }

@@ -1,15 +1,15 @@
 //! The commands, and what `help` says of each.
 
-use super::options::Setting;
-use crate::explore::Plan;
-use crate::i18n::{Said, say};
+use super::options::OptionAssignment;
+use crate::explore::FaultPlan;
+use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
-use crate::raft::{Change, ReadMode, Rule, ServerId, ServerSet, TimerRange};
-use crate::sim::{Fault, LinkPreset, Workload};
+use crate::raft::{ConfigChange, ReadMode, Rule, ServerId, ServerSet, TimerRange};
+use crate::sim::{LinkPreset, ScheduledFault, Workload};
 
 /// The role that the `state` command gives a server, using only legal Raft steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum TargetRole {
     /// The server steps down.
     Follower,
     /// The server times out once.
@@ -31,7 +31,7 @@ pub enum DiskChange {
 
 /// A parsed console command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Command {
+pub enum ConsoleCommand {
     /// Shows a table of all servers.
     Status,
     /// Submits a request through client C1. The server to try first defaults to the presumed leader, and the
@@ -50,7 +50,7 @@ pub enum Command {
     /// A server's election timer fires now.
     Timeout(Vec<ServerId>),
     /// Drives a server into a role.
-    State(ServerId, Target),
+    State(ServerId, TargetRole),
     /// Prints the state of all servers in shorthand notation.
     Shorthand,
     /// Starts a new run from this state, in shorthand notation.
@@ -62,7 +62,7 @@ pub enum Command {
     /// Restores the link from the first server to the second.
     Mend(ServerId, ServerId),
     /// Schedules a recurring fault, with its period and duration in microseconds. A period of 0 stops it.
-    Schedule(Fault, u64, Option<u64>),
+    Schedule(ScheduledFault, u64, Option<u64>),
     /// Shows a table of the fault schedules.
     Schedules,
     /// Stops all fault schedules.
@@ -76,7 +76,7 @@ pub enum Command {
     /// Applies a preset of link failures, or lists the presets if `None`.
     Links(Option<LinkPreset>),
     /// Changes the configuration, first booting any new servers.
-    Change(Change),
+    Change(ConfigChange),
     /// Boots an empty server with this id, or with the next free one.
     Boot(Option<ServerId>),
     /// Shows each server's current configuration.
@@ -94,9 +94,9 @@ pub enum Command {
     /// Changes one setting of a server's disk.
     Disk(ServerId, DiskChange),
     /// An option is set.
-    Set(Setting),
+    Set(OptionAssignment),
     /// Continue from here with random faults, in this many runs, until a property is violated.
-    Fuzz(Plan, u64),
+    Fuzz(FaultPlan, u64),
     /// All options in a table.
     Options,
     /// A rule is switched on or off.
@@ -106,7 +106,7 @@ pub enum Command {
     /// Shows the command history.
     History,
     /// Shows the help for one command, or for all.
-    Help(Option<&'static Help>),
+    Help(Option<&'static CommandHelp>),
     /// Clears the console.
     Clear,
     /// An empty line.
@@ -115,7 +115,7 @@ pub enum Command {
 
 /// The names and syntax of a command, for `help`.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Help {
+pub struct CommandHelp {
     /// The command's name.
     pub name: &'static str,
     /// Other names for the command.
@@ -127,8 +127,8 @@ pub struct Help {
 macro_rules! commands {
     ($($name:literal $([$($alias:literal),+])?: $($form:literal)|+;)+) => {
         /// All commands, in the order of `help`.
-        pub const COMMANDS: &[Help] = &[$(
-            Help { name: $name, aliases: &[$($($alias),+)?], forms: &[$($form),+] },
+        pub const COMMANDS: &[CommandHelp] = &[$(
+            CommandHelp { name: $name, aliases: &[$($($alias),+)?], forms: &[$($form),+] },
         )+];
     };
 }
@@ -183,10 +183,10 @@ commands! {
     "clear" ["cls"]: "clear";
 }
 
-impl Help {
+impl CommandHelp {
     /// The command of that name or alias, whatever its case.
     #[must_use]
-    pub fn of(name: &str) -> Option<&'static Help> {
+    pub fn of(name: &str) -> Option<&'static CommandHelp> {
         let is = |known: &str| known.eq_ignore_ascii_case(name);
         COMMANDS.iter().find(|help| is(help.name) || help.aliases.iter().any(|alias| is(alias)))
     }
@@ -200,7 +200,7 @@ impl Help {
 
     /// Returns the command's description.
     #[must_use]
-    pub fn does(&self) -> Said {
+    pub fn does(&self) -> LocalizedText {
         say!("console-help", command = self.name)
     }
 

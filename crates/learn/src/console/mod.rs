@@ -3,24 +3,27 @@
 //! **A line never panics and is never half executed**: it parses as a command, or yields one error sentence.
 //! Users' input stays plain text, and is never treated as markup.
 
-mod answers;
 mod command;
-mod complete;
-mod elect;
-mod hands;
-mod line;
-mod members;
+mod completion;
+mod executor;
+mod force_election;
+mod membership;
 mod options;
+mod output;
 mod parse;
 mod shell;
-mod words;
+mod tables;
+mod tokenizer;
 
-pub use command::{COMMANDS, Command, Help, Target};
-pub use complete::complete;
-pub use line::Line;
-pub use options::Setting;
+pub use command::{COMMANDS, CommandHelp, ConsoleCommand, TargetRole};
+pub use completion::complete;
+pub use options::OptionAssignment;
 #[doc(hidden)]
 pub use options::changed as changed_options;
-pub(crate) use options::{amount, time};
-pub use parse::{LINE_MAX, Request, other_meaning, parse, request};
-pub use shell::Shell;
+pub(crate) use options::{format_time, parse_time};
+pub use output::ConsoleOutput;
+pub use parse::{LINE_MAX, ParsedRequest, other_meaning, parse, request};
+pub use shell::ConsoleShell;
+
+#[doc(hidden)]
+pub use crate::compat::console::*;

@@ -1,12 +1,12 @@
 //! Parses, sets and lists the simulator's options in the console.
 
-use super::line::{self, Line};
-use super::words::{shown, unknown};
+use super::output::{self, ConsoleOutput};
+use super::tokenizer::{abbreviate, unknown_name_error};
 use crate::explain::option_value;
-use crate::i18n::{Said, all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, TimerRange};
-use crate::sim::options::{Field, Row, rows};
-use crate::sim::{Action, Endpoint, Options, World};
+use crate::sim::options::{OptionField, OptionSpec, rows};
+use crate::sim::{Action, Endpoint, SimOptions, World};
 use crate::spelling::nearest;
 
 const SWITCH: [(&str, bool); 2] = [("on", true), ("off", false)];
@@ -18,8 +18,8 @@ pub(super) fn pick<T: Copy>(names: &[(&'static str, T)], text: &str) -> Option<T
 
 /// An option and its new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Setting {
-    row: &'static Row,
+pub struct OptionAssignment {
+    row: &'static OptionSpec,
     value: String,
     /// The directions of one link, if the latency is set only for them.
     ways: Vec<(ServerId, ServerId)>,
@@ -27,7 +27,7 @@ pub struct Setting {
 
 /// Looks up an option, and returns whether a bare number means microseconds or ppm. Also accepts the field
 /// names of recordings: `heartbeatUs`, `lossPpm`.
-fn row_of(word: &str) -> Option<(&'static Row, bool)> {
+fn row_of(word: &str) -> Option<(&'static OptionSpec, bool)> {
     let find = |word: &str| rows().find(|row| row.name.eq_ignore_ascii_case(word));
     let small = word.to_ascii_lowercase();
     let cut = small.strip_suffix("us").or(small.strip_suffix("ppm"));
@@ -52,35 +52,38 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 /// Returns the keywords that an option accepts. Empty for numeric options.
 pub(super) fn values_of(word: &str) -> Vec<&'static str> {
     match row_of(word).map(|(row, _)| row.field) {
-        Some(Field::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
-        Some(Field::Choice(of)) => of(&mut Options::default()).names(),
+        Some(OptionField::Flag(_)) => SWITCH.map(|(name, _)| name).to_vec(),
+        Some(OptionField::Choice(of)) => of(&mut SimOptions::default()).names(),
         _ => Vec::new(),
     }
 }
 
-impl Setting {
+impl OptionAssignment {
     /// Parses an option's name and value.
     ///
     /// # Errors
     /// If there is no such option, or the value is invalid.
-    pub(super) fn read(word: &str, value: &str) -> Result<Setting, Said> {
+    pub(super) fn read(word: &str, value: &str) -> Result<OptionAssignment, LocalizedText> {
         let Some((row, small)) = row_of(word) else {
-            return Err(unknown("option", word, nearest(word, names())));
+            return Err(unknown_name_error("option", word, nearest(word, names())));
         };
 
         let bare = small && value.chars().all(|letter| !letter.is_alphabetic() && letter != '%');
-        let unit = if let Field::Share(_) = row.field { "ppm" } else { "us" };
+        let unit = if let OptionField::Share(_) = row.field { "ppm" } else { "us" };
         let value = if bare && value != "0" { format!("{value}{unit}") } else { value.to_string() };
-        let setting = Setting { row, value, ways: Vec::new() };
-        setting.put(&mut Options::default())?;
+        let setting = OptionAssignment { row, value, ways: Vec::new() };
+        setting.apply(&mut SimOptions::default())?;
         Ok(setting)
     }
 
     /// The latency of some directions between servers: a range, or `common` for that of all links.
-    pub(super) fn of_link(ways: Vec<(ServerId, ServerId)>, value: &str) -> Result<Setting, Said> {
+    pub(super) fn of_link(
+        ways: Vec<(ServerId, ServerId)>,
+        value: &str,
+    ) -> Result<OptionAssignment, LocalizedText> {
         let is_common = value.eq_ignore_ascii_case("common");
-        let setting = Setting::read("latency", if is_common { "1ms" } else { value })?;
-        Ok(Setting { ways, value: value.into(), ..setting })
+        let setting = OptionAssignment::read("latency", if is_common { "1ms" } else { value })?;
+        Ok(OptionAssignment { ways, value: value.into(), ..setting })
     }
 
     /// Whether this sets one link's latency rather than a global option.
@@ -90,7 +93,7 @@ impl Setting {
 
     /// The actions that set one link's latency.
     pub(super) fn link_actions(&self, world: &World) -> Vec<Action> {
-        let latency = span(&self.value).unwrap_or(world.options().link.latency);
+        let latency = parse_range(&self.value).unwrap_or(world.options().link.latency);
         let action = |&(from, to): &(ServerId, ServerId)| {
             let mut link = world.network().link(Endpoint::Server(from), Endpoint::Server(to));
             link.latency = latency;
@@ -100,34 +103,44 @@ impl Setting {
     }
 
     /// Writes the value into `options`.
-    pub(crate) fn put(&self, options: &mut Options) -> Result<(), Said> {
+    pub(crate) fn apply(&self, options: &mut SimOptions) -> Result<(), LocalizedText> {
         let (row, text) = (self.row, self.value.trim());
         let off = text.eq_ignore_ascii_case("off");
         let (done, kind) = match row.field {
-            Field::Flag(of) => (store(of(options), pick(&SWITCH, text)), "switch"),
-            Field::Count(of) => (store(of(options), if off { Some(0) } else { whole(text) }), "number"),
-            Field::Share(of) => (store(of(options), share(text)), "share"),
-            Field::Time(of) => (store(of(options), if off { Some(0) } else { time(text) }), "time"),
-            Field::Range(of) => (store(of(options), span(text)), "range"),
-            Field::Choice(of) => (of(options).choose(text), "choice"),
+            OptionField::Flag(of) => (store(of(options), pick(&SWITCH, text)), "switch"),
+            OptionField::Count(of) => {
+                (store(of(options), if off { Some(0) } else { parse_count(text) }), "number")
+            }
+            OptionField::Share(of) => (store(of(options), parse_share(text)), "share"),
+            OptionField::Time(of) => {
+                (store(of(options), if off { Some(0) } else { parse_time(text) }), "time")
+            }
+            OptionField::Range(of) => (store(of(options), parse_range(text)), "range"),
+            OptionField::Choice(of) => (of(options).choose(text), "choice"),
         };
 
         let wrong = || {
             let takes = say!("console-takes", kind, names = all(values_of(row.name)));
-            say!("console-wrong-value", option = row.name, takes, value = shown(text), does = does(row))
+            say!(
+                "console-wrong-value",
+                option = row.name,
+                takes,
+                value = abbreviate(text),
+                does = describe_option(row)
+            )
         };
         done.then_some(()).ok_or_else(wrong)
     }
 
     /// Describes the option's current value.
-    pub(super) fn told(&self, options: &Options) -> Said {
+    pub(super) fn describe(&self, options: &SimOptions) -> LocalizedText {
         let value = option_value(self.row, &mut options.clone());
-        say!("console-option-set", option = self.row.name, value, does = does(self.row))
+        say!("console-option-set", option = self.row.name, value, does = describe_option(self.row))
     }
 }
 
 /// Returns an option's description, with its section of the paper.
-fn does(row: &Row) -> Said {
+fn describe_option(row: &OptionSpec) -> LocalizedText {
     match row.section {
         "" => row.about(),
         section => say!("console-option", about = row.about(), section),
@@ -139,33 +152,34 @@ fn store<T>(slot: &mut T, value: Option<T>) -> bool {
 }
 
 /// Returns the table of all options.
-pub(super) fn table(options: &Options) -> Line {
+pub(super) fn table(options: &SimOptions) -> ConsoleOutput {
     let mut options = options.clone();
-    let row =
-        |row: &Row| vec![row.name.into(), option_value(row, &mut options).to_string(), does(row).into()];
-    line::table(&["option", "value", "does"], rows().map(row))
+    let row = |row: &OptionSpec| {
+        vec![row.name.into(), option_value(row, &mut options).to_string(), describe_option(row).into()]
+    };
+    output::table(&["option", "value", "does"], rows().map(row))
 }
 
 /// Returns the console command for each option that differs from its default.
 #[must_use]
-pub fn changed(options: &Options) -> Vec<String> {
-    let (mut options, mut usual) = (options.clone(), Options::default());
-    let line = |row: &Row| {
-        let (value, common) = (typed(row, &mut options), typed(row, &mut usual));
+pub fn changed(options: &SimOptions) -> Vec<String> {
+    let (mut options, mut usual) = (options.clone(), SimOptions::default());
+    let line = |row: &OptionSpec| {
+        let (value, common) = (format_value(row, &mut options), format_value(row, &mut usual));
         (value != common).then(|| format!("option {} {value}", row.name))
     };
     rows().filter_map(line).collect()
 }
 
 /// Formats an option's value in console syntax.
-fn typed(row: &Row, options: &mut Options) -> String {
+fn format_value(row: &OptionSpec, options: &mut SimOptions) -> String {
     match row.field {
-        Field::Count(of) => of(options).to_string(),
-        Field::Share(of) => format!("{}ppm", of(options)),
-        Field::Time(of) => amount(*of(options)),
-        Field::Range(of) => {
+        OptionField::Count(of) => of(options).to_string(),
+        OptionField::Share(of) => format!("{}ppm", of(options)),
+        OptionField::Time(of) => format_time(*of(options)),
+        OptionField::Range(of) => {
             let range = of(options);
-            format!("{}-{}", amount(range.min_us), amount(range.max_us))
+            format!("{}-{}", format_time(range.min_us), format_time(range.max_us))
         }
         _ => option_value(row, options).to_string(),
     }
@@ -174,7 +188,7 @@ fn typed(row: &Row, options: &mut Options) -> String {
 // Numbers with units.
 
 /// Formats a duration in console syntax.
-pub(crate) fn amount(us: u64) -> String {
+pub(crate) fn format_time(us: u64) -> String {
     if us.is_multiple_of(1000) { format!("{}ms", us / 1000) } else { format!("{us}us") }
 }
 
@@ -188,12 +202,12 @@ fn millionths(text: &str) -> Option<u64> {
     format!("{whole}{rest:0<6}").parse().ok()
 }
 
-fn whole(text: &str) -> Option<u32> {
+fn parse_count(text: &str) -> Option<u32> {
     Some(text).filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()
 }
 
 /// Parses "5%", "200ppm" or "0" into parts per million.
-pub(super) fn share(text: &str) -> Option<u32> {
+pub(super) fn parse_share(text: &str) -> Option<u32> {
     let text = text.to_ascii_lowercase();
     let millionth = |text: &str, by: u64| {
         let ppm = millionths(text.trim())?.checked_mul(by)? / 1_000_000;
@@ -207,7 +221,7 @@ pub(super) fn share(text: &str) -> Option<u32> {
 }
 
 /// The number and the unit of a time.
-fn unit(text: &str) -> (&str, &str) {
+fn split_unit(text: &str) -> (&str, &str) {
     let text = text.trim();
     let cut = text.find(|letter: char| letter.is_alphabetic()).unwrap_or(text.len());
     let (number, unit) = text.split_at(cut);
@@ -215,8 +229,8 @@ fn unit(text: &str) -> (&str, &str) {
 }
 
 /// Parses "50ms", "1.5s" or "800us" into microseconds. A bare number means milliseconds.
-pub(crate) fn time(text: &str) -> Option<u64> {
-    let (number, unit) = unit(text);
+pub(crate) fn parse_time(text: &str) -> Option<u64> {
+    let (number, unit) = split_unit(text);
     let us = match unit.to_lowercase().as_str() {
         "" | "ms" => 1000,
         "s" => 1_000_000,
@@ -227,10 +241,11 @@ pub(crate) fn time(text: &str) -> Option<u64> {
 }
 
 /// Parses "150-300ms", "150ms 300ms", or a single duration for both bounds.
-pub(super) fn span(text: &str) -> Option<TimerRange> {
+pub(super) fn parse_range(text: &str) -> Option<TimerRange> {
     let (from, to) = text.trim().split_once(['-', '–', ' ']).unwrap_or((text, text));
-    let from = if unit(from).1.is_empty() { format!("{from}{}", unit(to).1) } else { from.to_string() };
-    Some(TimerRange { min_us: time(&from)?, max_us: time(to)? })
+    let from =
+        if split_unit(from).1.is_empty() { format!("{from}{}", split_unit(to).1) } else { from.to_string() };
+    Some(TimerRange { min_us: parse_time(&from)?, max_us: parse_time(to)? })
 }
 
 #[cfg(test)]
@@ -239,17 +254,17 @@ mod tests {
 
     #[test]
     fn amounts_are_read_with_their_units_and_nothing_else_is() {
-        let times = ["50", "50ms", "1.5s", "800us", "0", " 3 ms"].map(time);
+        let times = ["50", "50ms", "1.5s", "800us", "0", " 3 ms"].map(parse_time);
         assert_eq!(times, [50_000, 50_000, 1_500_000, 800, 0, 3000].map(Some));
-        assert_eq!(["", "ms", "5m", "-5", "1.2.3", "1e9", "9999999999999"].map(time), [None; 7]);
+        assert_eq!(["", "ms", "5m", "-5", "1.2.3", "1e9", "9999999999999"].map(parse_time), [None; 7]);
         assert_eq!(
-            ["5%", "0.1%", "200ppm", "0", "12.5 %"].map(share),
+            ["5%", "0.1%", "200ppm", "0", "12.5 %"].map(parse_share),
             [50_000, 1000, 200, 0, 125_000].map(Some)
         );
-        assert_eq!(["5", "%", "-1%", "999999999999%", "x"].map(share), [None; 5]);
+        assert_eq!(["5", "%", "-1%", "999999999999%", "x"].map(parse_share), [None; 5]);
         let range = |min, max| Some(TimerRange { min_us: min, max_us: max });
         assert_eq!(
-            ["150-300ms", "150-300", "1s 2s", "800-900us", "5ms"].map(span),
+            ["150-300ms", "150-300", "1s 2s", "800-900us", "5ms"].map(parse_range),
             [
                 range(150_000, 300_000),
                 range(150_000, 300_000),
@@ -258,6 +273,6 @@ mod tests {
                 range(5000, 5000)
             ]
         );
-        assert_eq!(["", "-", "a-b", "5-"].map(span), [None; 4]);
+        assert_eq!(["", "-", "a-b", "5-"].map(parse_range), [None; 4]);
     }
 }

@@ -1,44 +1,47 @@
 //! Parses a console line into a command, or into an error that helps the user.
 
-use super::command::{COMMANDS, Command, DiskChange, Help, Target};
-use super::options::{self, Setting, is_option, pick, share};
-use super::words::{SHOWN_MAX, Word, shown, split, unknown};
-use crate::explore::Plan;
-use crate::i18n::{Said, all, say};
+use super::command::{COMMANDS, CommandHelp, ConsoleCommand, DiskChange, TargetRole};
+use super::options::{self, OptionAssignment, is_option, parse_share, pick};
+use super::tokenizer::{CommandToken, SHOWN_MAX, abbreviate, split, unknown_name_error};
+use crate::explore::FaultPlan;
+use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{Op, TEXT_MAX};
-use crate::raft::{Change, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
-use crate::sim::options::Named;
-use crate::sim::{Fault, LinkPreset, Workload, notation};
+use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
+use crate::sim::options::NamedVariants;
+use crate::sim::{LinkPreset, ScheduledFault, Workload, notation};
 use crate::spelling::nearest;
 
 /// The longest line, in bytes.
 pub const LINE_MAX: usize = 2 * TEXT_MAX + 200;
 
 /// The default and the maximum number of runs for `fuzz`.
-const RUNS: u64 = 1000;
+const RUNS_DEFAULT: u64 = 1000;
 const RUNS_MAX: u64 = 1_000_000;
 
 /// Parses one line.
 ///
 /// # Errors
 /// A sentence that says what is wrong, and shows the correct syntax.
-pub fn parse(line: &str) -> Result<Command, Said> {
+pub fn parse(line: &str) -> Result<ConsoleCommand, LocalizedText> {
     if line.len() > LINE_MAX {
         return Err(say!("console-line-too-long", bytes = line.len(), max = LINE_MAX));
     }
 
     let words = split(line)?;
-    let Some((first, rest)) = words.split_first() else { return Ok(Command::Nothing) };
-    if let Some(op) = in_short(line, &words, |key| Help::of(key).is_some()).or_else(|| update(line, &words)) {
-        return Ok(Command::Ask(op, None, None));
+    let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing) };
+    if let Some(op) = parse_shorthand(line, &words, |key| CommandHelp::of(key).is_some())
+        .or_else(|| parse_update(line, &words))
+    {
+        return Ok(ConsoleCommand::Ask(op, None, None));
     }
-    let help = Help::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
-    Line { help, words: rest, line }.command()
+    let help =
+        CommandHelp::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
+    CommandParser { help, words: rest, line }.command()
 }
 
 /// Parses a short request: `x=1` writes, `x?` reads, and quoted text is replicated verbatim. Option names and
 /// reserved words are not accepted as keys.
-fn in_short(line: &str, words: &[Word], is_reserved: fn(&str) -> bool) -> Option<Op> {
+fn parse_shorthand(line: &str, words: &[CommandToken], is_reserved: fn(&str) -> bool) -> Option<Op> {
     let text = words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
     if line.trim_start().starts_with(['"', '\'']) {
         return (words.len() == 1).then_some(Op::Submit { text });
@@ -57,38 +60,40 @@ fn in_short(line: &str, words: &[Word], is_reserved: fn(&str) -> bool) -> Option
 }
 
 /// `UPDATE status=active` is a `set` that never means an option. It is no alias, since that would make `update=1` an error.
-fn update(line: &str, words: &[Word]) -> Option<Op> {
+fn parse_update(line: &str, words: &[CommandToken]) -> Option<Op> {
     let (_, words) = words.split_first().filter(|(first, _)| first.text.eq_ignore_ascii_case("update"))?;
-    Line { help: Help::of("set")?, words, line }.op().ok()
+    CommandParser { help: CommandHelp::of("set")?, words, line }.op().ok()
 }
 
 /// A client's request: the operation, the server to try first, and the read mode.
-pub type Request = (Op, Option<ServerId>, Option<ReadMode>);
+pub type ParsedRequest = (Op, Option<ServerId>, Option<ReadMode>);
 
 /// Reads a client's request, in the same language as the console's. Other text is replicated as it is.
 ///
 /// # Errors
 /// When the line is a command for the console, or most likely a mistyped command or option.
-pub fn request(line: &str) -> Result<Request, Said> {
+pub fn request(line: &str) -> Result<ParsedRequest, LocalizedText> {
     let why = match parse(line) {
-        Ok(Command::Ask(op, to, mode)) => return Ok((op, to, mode)),
-        Ok(_) => return Err(say!("console-not-a-request", line = shown(line.trim()))),
+        Ok(ConsoleCommand::Ask(op, to, mode)) => return Ok((op, to, mode)),
+        Ok(_) => return Err(say!("console-not-a-request", line = abbreviate(line.trim()))),
         Err(why) if line.len() > LINE_MAX => return Err(why),
         Err(why) => why,
     };
 
     let words = split(line)?;
     // `status = active` is no valid command, so here it writes a key.
-    if let Some(op) = in_short(line, &words, |_| false) {
+    if let Some(op) = parse_shorthand(line, &words, |_| false) {
         return Ok((op, None, None));
     }
 
     let Some((first, rest)) = words.split_first() else { return Err(why) };
-    if Help::of(&first.text).is_some() || meant_option(first, rest).is_some() {
+    if CommandHelp::of(&first.text).is_some() || meant_option(first, rest).is_some() {
         return Err(why);
     }
     match corrected(line.trim()) {
-        Some(near) => Err(say!("console-no-request", line = shown(line.trim()), near = shown(&near))),
+        Some(near) => {
+            Err(say!("console-no-request", line = abbreviate(line.trim()), near = abbreviate(&near)))
+        }
         None => Ok((Op::Submit { text: line.trim().into() }, None, None)),
     }
 }
@@ -100,14 +105,14 @@ fn corrected(line: &str) -> Option<String> {
     if word.chars().count() < 3 || line.chars().count() < 4 {
         return None;
     }
-    let near = format!("{}{rest}", nearest(word, Help::names())?);
+    let near = format!("{}{rest}", nearest(word, CommandHelp::names())?);
     parse(&near).is_ok().then_some(near)
 }
 
 /// Returns a hint for a write such as `set 1 FOLLOWER`, which changes a role in other Raft demos but sets a
 /// key here.
 #[must_use]
-pub fn other_meaning(op: &Op) -> Option<Said> {
+pub fn other_meaning(op: &Op) -> Option<LocalizedText> {
     let Op::Put { key, value } = op else { return None };
     let server: ServerId = format!("S{}", key.trim_start_matches(['S', 's'])).parse().ok()?;
     let role =
@@ -116,13 +121,17 @@ pub fn other_meaning(op: &Op) -> Option<Said> {
 }
 
 /// Returns the error for an unknown command, with a suggestion.
-fn no_command(word: &Word, rest: &[Word]) -> Said {
+fn no_command(word: &CommandToken, rest: &[CommandToken]) -> LocalizedText {
     let option = meant_option(word, rest);
-    unknown("command", &word.text, option.as_deref().or_else(|| nearest(&word.text, Help::names())))
+    unknown_name_error(
+        "command",
+        &word.text,
+        option.as_deref().or_else(|| nearest(&word.text, CommandHelp::names())),
+    )
 }
 
 /// The `option` command that was probably meant by a line that begins with the name of an option.
-fn meant_option(word: &Word, rest: &[Word]) -> Option<String> {
+fn meant_option(word: &CommandToken, rest: &[CommandToken]) -> Option<String> {
     let (name, value) = word.text.split_once('=').unwrap_or((&word.text, ""));
     let value = [value].into_iter().chain(rest.iter().map(|word| word.text.as_str()));
     let value = value.filter(|word| !word.is_empty() && *word != "=").collect::<Vec<_>>().join(" ");
@@ -138,88 +147,88 @@ fn is_switch(text: &str) -> bool {
 }
 
 /// Parses the arguments of a recognised command.
-struct Line<'a> {
-    help: &'static Help,
-    words: &'a [Word],
+struct CommandParser<'a> {
+    help: &'static CommandHelp,
+    words: &'a [CommandToken],
     line: &'a str,
 }
 
-impl Line<'_> {
-    fn command(&self) -> Result<Command, Said> {
+impl CommandParser<'_> {
+    fn command(&self) -> Result<ConsoleCommand, LocalizedText> {
         match self.help.name {
-            "status" => self.alone(Command::Status),
+            "status" => self.without_arguments(ConsoleCommand::Status),
             "show_log" => match self.words {
-                [] => Ok(Command::ShowLog(None)),
-                [one] => Ok(Command::ShowLog(Some(self.server(one)?))),
+                [] => Ok(ConsoleCommand::ShowLog(None)),
+                [one] => Ok(ConsoleCommand::ShowLog(Some(self.server(one)?))),
                 _ => Err(self.usage()),
             },
             "set" if self.words.first().is_some_and(|word| self.names_option(word)) => self.option(),
             "set" => {
                 self.is_meant_as_key()?;
-                self.op().map(|op| Command::Ask(op, None, None))
+                self.op().map(|op| ConsoleCommand::Ask(op, None, None))
             }
             "put" | "delete" | "append" | "cas" | "increment" => {
-                self.op().map(|op| Command::Ask(op, None, None))
+                self.op().map(|op| ConsoleCommand::Ask(op, None, None))
             }
             "get" => self.read(),
-            "option" if self.words.is_empty() => Ok(Command::Options),
+            "option" if self.words.is_empty() => Ok(ConsoleCommand::Options),
             "option" => self.option(),
-            "options" => self.alone(Command::Options),
-            "config" => self.alone(Command::Configurations),
-            "add" => self.one_server().map(|id| Command::Change(Change::Add(id))),
-            "learner" => self.one_server().map(|id| Command::Change(Change::Learner(id))),
-            "remove" => self.one_server().map(|id| Command::Change(Change::Remove(id))),
+            "options" => self.without_arguments(ConsoleCommand::Options),
+            "config" => self.without_arguments(ConsoleCommand::Configurations),
+            "add" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Add(id))),
+            "learner" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Learner(id))),
+            "remove" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Remove(id))),
             "joint" => self.joint(),
-            "leave" => self.alone(Command::Change(Change::Leave)),
-            "boot" if self.words.is_empty() => Ok(Command::Boot(None)),
-            "boot" => self.one_server().map(|id| Command::Boot(Some(id))),
-            "transfer" => self.one_server().map(Command::Transfer),
-            "snapshot" => self.servers().map(Command::Snapshot),
-            "tear" => self.servers().map(Command::Tear),
-            "wipe" => self.servers().map(Command::Wipe),
+            "leave" => self.without_arguments(ConsoleCommand::Change(ConfigChange::Leave)),
+            "boot" if self.words.is_empty() => Ok(ConsoleCommand::Boot(None)),
+            "boot" => self.one_server().map(|id| ConsoleCommand::Boot(Some(id))),
+            "transfer" => self.one_server().map(ConsoleCommand::Transfer),
+            "snapshot" => self.servers().map(ConsoleCommand::Snapshot),
+            "tear" => self.servers().map(ConsoleCommand::Tear),
+            "wipe" => self.servers().map(ConsoleCommand::Wipe),
             "clock" => self.clock(),
             "disk" => self.disk(),
             "submit" => self.submit(),
-            "kill" => self.servers().map(Command::Kill),
-            "restart" => self.servers().map(Command::Restart),
-            "pause" => self.servers().map(Command::Pause),
-            "resume" => self.servers().map(Command::Resume),
-            "timeout" => self.servers().map(Command::Timeout),
+            "kill" => self.servers().map(ConsoleCommand::Kill),
+            "restart" => self.servers().map(ConsoleCommand::Restart),
+            "pause" => self.servers().map(ConsoleCommand::Pause),
+            "resume" => self.servers().map(ConsoleCommand::Resume),
+            "timeout" => self.servers().map(ConsoleCommand::Timeout),
             "state" => self.state(),
             "partition" => self.partition(),
-            "cut" => self.two_servers().map(|(from, to)| Command::Cut(from, to)),
-            "mend" => self.two_servers().map(|(from, to)| Command::Mend(from, to)),
+            "cut" => self.two_servers().map(|(from, to)| ConsoleCommand::Cut(from, to)),
+            "mend" => self.two_servers().map(|(from, to)| ConsoleCommand::Mend(from, to)),
             "send" => self.send(),
-            "heal" => self.alone(Command::Heal),
+            "heal" => self.without_arguments(ConsoleCommand::Heal),
             "latency" => self.latency(),
             "links" => self.links(),
             "schedule" => self.schedule(),
             "workload" => self.workload(),
             "fuzz" => self.fuzz(),
             "rule" => self.rule(),
-            "rules" => self.alone(Command::Rules),
-            "history" => self.alone(Command::History),
+            "rules" => self.without_arguments(ConsoleCommand::Rules),
+            "history" => self.without_arguments(ConsoleCommand::History),
             "help" => self.help(),
-            "clear" => self.alone(Command::Clear),
+            "clear" => self.without_arguments(ConsoleCommand::Clear),
             _ => Err(self.usage()),
         }
     }
 
     /// Returns the error that shows the command's syntax.
-    fn usage(&self) -> Said {
+    fn usage(&self) -> LocalizedText {
         say!("console-usage", usage = self.help.usage(), does = self.help.does())
     }
 
     /// Returns the usage error with a hint about missing quotes.
-    fn usage_of_text(&self) -> Said {
+    fn usage_of_text(&self) -> LocalizedText {
         say!("console-usage-text", usage = self.help.usage(), does = self.help.does())
     }
 
-    fn alone(&self, command: Command) -> Result<Command, Said> {
+    fn without_arguments(&self, command: ConsoleCommand) -> Result<ConsoleCommand, LocalizedText> {
         if self.words.is_empty() { Ok(command) } else { Err(self.usage()) }
     }
 
-    fn op(&self) -> Result<Op, Said> {
+    fn op(&self) -> Result<Op, LocalizedText> {
         let texts: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
         let own = |text: &str| text.to_string();
         match (self.help.name, texts.as_slice()) {
@@ -243,10 +252,10 @@ impl Line<'_> {
         }
     }
 
-    fn submit(&self) -> Result<Command, Said> {
-        let ask = |words: &[Word], to| {
+    fn submit(&self) -> Result<ConsoleCommand, LocalizedText> {
+        let ask = |words: &[CommandToken], to| {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            Command::Ask(Op::Submit { text: texts.join(" ") }, to, None)
+            ConsoleCommand::Ask(Op::Submit { text: texts.join(" ") }, to, None)
         };
         match self.words {
             [] => Err(self.usage()),
@@ -257,15 +266,15 @@ impl Line<'_> {
             words if words.iter().all(|word| !word.quoted) => {
                 let text =
                     self.line.trim().split_once(char::is_whitespace).map_or("", |(_, rest)| rest.trim());
-                Ok(Command::Ask(Op::Submit { text: text.to_string() }, None, None))
+                Ok(ConsoleCommand::Ask(Op::Submit { text: text.to_string() }, None, None))
             }
             words => Ok(ask(words, None)),
         }
     }
 
-    fn state(&self) -> Result<Command, Said> {
+    fn state(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (server, target) = match self.words {
-            [] => return Ok(Command::Shorthand),
+            [] => return Ok(ConsoleCommand::Shorthand),
             [server, target] if !server.text.contains(':') && target.text != "/" => (server, target),
             words if words.iter().any(|word| word.text.contains([':', '/'])) => return self.whole_state(),
             _ => return Err(self.usage()),
@@ -273,59 +282,59 @@ impl Line<'_> {
 
         let server = self.server(server)?;
         let target = match target.text.to_ascii_lowercase().as_str() {
-            "follower" => Target::Follower,
-            "candidate" => Target::Candidate,
-            "leader" => Target::Leader,
-            _ => return Err(say!("console-not-a-role", word = shown(&target.text))),
+            "follower" => TargetRole::Follower,
+            "candidate" => TargetRole::Candidate,
+            "leader" => TargetRole::Leader,
+            _ => return Err(say!("console-not-a-role", word = abbreviate(&target.text))),
         };
-        Ok(Command::State(server, target))
+        Ok(ConsoleCommand::State(server, target))
     }
 
-    fn whole_state(&self) -> Result<Command, Said> {
+    fn whole_state(&self) -> Result<ConsoleCommand, LocalizedText> {
         let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
         let text = words.join(" ");
         match notation::parse(&text) {
-            Ok(_) => Ok(Command::Open(text)),
+            Ok(_) => Ok(ConsoleCommand::Open(text)),
             Err(why) => Err(say!("console-not-a-state", why)),
         }
     }
 
-    fn fuzz(&self) -> Result<Command, Said> {
+    fn fuzz(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (words, plan) = match self.words {
-            [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, Plan::All),
-            words => (words, Plan::Figure2),
+            [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, FaultPlan::All),
+            words => (words, FaultPlan::Figure2),
         };
         let runs = match words {
-            [] => Some(RUNS),
+            [] => Some(RUNS_DEFAULT),
             [runs] => runs.text.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs)),
             _ => None,
         };
-        runs.map(|runs| Command::Fuzz(plan, runs)).ok_or_else(|| self.usage())
+        runs.map(|runs| ConsoleCommand::Fuzz(plan, runs)).ok_or_else(|| self.usage())
     }
 
-    fn rule(&self) -> Result<Command, Said> {
+    fn rule(&self) -> Result<ConsoleCommand, LocalizedText> {
         let [name, on] = self.words else { return Err(self.usage()) };
         let near = || nearest(&name.text, Rule::ALL.iter().map(|rule| rule.name()));
-        let rule: Rule = name.text.parse().map_err(|_| unknown("rule", &name.text, near()))?;
+        let rule: Rule = name.text.parse().map_err(|_| unknown_name_error("rule", &name.text, near()))?;
         match on.text.to_ascii_lowercase().as_str() {
-            "on" => Ok(Command::Rule(rule, true)),
-            "off" => Ok(Command::Rule(rule, false)),
-            _ => Err(say!("console-on-or-off", word = shown(&on.text))),
+            "on" => Ok(ConsoleCommand::Rule(rule, true)),
+            "off" => Ok(ConsoleCommand::Rule(rule, false)),
+            _ => Err(say!("console-on-or-off", word = abbreviate(&on.text))),
         }
     }
 
-    fn help(&self) -> Result<Command, Said> {
+    fn help(&self) -> Result<ConsoleCommand, LocalizedText> {
         match self.words {
-            [] => Ok(Command::Help(None)),
-            [name] => Help::of(&name.text)
-                .map(|help| Command::Help(Some(help)))
+            [] => Ok(ConsoleCommand::Help(None)),
+            [name] => CommandHelp::of(&name.text)
+                .map(|help| ConsoleCommand::Help(Some(help)))
                 .ok_or_else(|| no_command(name, &[])),
             _ => Err(self.usage()),
         }
     }
 
     /// Parses `get KEY`, with `--mode` and `--at` in any position.
-    fn read(&self) -> Result<Command, Said> {
+    fn read(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (mut keys, mut mode, mut at) = (Vec::new(), None, None);
         let mut words = self.words.iter();
         while let Some(word) = words.next() {
@@ -338,7 +347,7 @@ impl Line<'_> {
                 Some((name, value)) => (name, Some(value)),
                 None => (name, words.next().map(|word| word.text.as_str())),
             };
-            let value = Word { text: value.unwrap_or_default().into(), quoted: false };
+            let value = CommandToken { text: value.unwrap_or_default().into(), quoted: false };
             match name.to_ascii_lowercase().as_str() {
                 "mode" => mode = Some(read_mode(&value.text)?),
                 "at" => at = Some(self.server(&value)?),
@@ -347,7 +356,7 @@ impl Line<'_> {
         }
 
         match <[String; 1]>::try_from(keys) {
-            Ok([key]) => Ok(Command::Ask(Op::Get { key }, at, mode)),
+            Ok([key]) => Ok(ConsoleCommand::Ask(Op::Get { key }, at, mode)),
             Err(_) => Err(self.usage_of_text()),
         }
     }
@@ -355,12 +364,12 @@ impl Line<'_> {
     // Options.
 
     /// Whether `set` is about an option: a word that names one, with or without a value.
-    fn names_option(&self, word: &Word) -> bool {
+    fn names_option(&self, word: &CommandToken) -> bool {
         !word.quoted && is_option(word.text.split('=').next().unwrap_or_default())
     }
 
     /// Fails if the key of `set` looks like a misspelled option.
-    fn is_meant_as_key(&self) -> Result<(), Said> {
+    fn is_meant_as_key(&self) -> Result<(), LocalizedText> {
         let (word, value) = match self.words {
             [one] => match one.text.split_once('=') {
                 Some((word, value)) if !one.quoted => (word, value),
@@ -375,10 +384,10 @@ impl Line<'_> {
             return Ok(());
         }
         let value = if value.chars().count() > SHOWN_MAX { "VALUE" } else { value };
-        Err(say!("console-set-key", why = unknown("option", word, near), key = word, value))
+        Err(say!("console-set-key", why = unknown_name_error("option", word, near), key = word, value))
     }
 
-    fn option(&self) -> Result<Command, Said> {
+    fn option(&self) -> Result<ConsoleCommand, LocalizedText> {
         let [first, rest @ ..] = self.words else { return Err(self.usage()) };
         let (name, value) = match first.text.split_once('=') {
             Some((name, value)) => (name, Some(value)),
@@ -389,13 +398,13 @@ impl Line<'_> {
         if value.is_empty() && is_option(name) {
             return Err(say!("console-option-without-value", option = name));
         }
-        Setting::read(name, &value).map(Command::Set)
+        OptionAssignment::read(name, &value).map(ConsoleCommand::Set)
     }
 
     // Servers.
 
     /// Parses exactly one server.
-    fn one_server(&self) -> Result<ServerId, Said> {
+    fn one_server(&self) -> Result<ServerId, LocalizedText> {
         match (self.servers()?.as_slice(), self.help.name) {
             ([one], _) => Ok(*one),
             (_, "add" | "learner" | "remove") => Err(say!("console-one-at-a-time")),
@@ -403,9 +412,9 @@ impl Line<'_> {
         }
     }
 
-    fn joint(&self) -> Result<Command, Said> {
+    fn joint(&self) -> Result<ConsoleCommand, LocalizedText> {
         let mut words = self.listed(&[',']);
-        let is = |word: &Word, name: &str| word.text.eq_ignore_ascii_case(name);
+        let is = |word: &CommandToken, name: &str| word.text.eq_ignore_ascii_case(name);
         let manual = words.pop_if(|word| is(word, "manual")).is_some();
         let mut groups = words.split(|word| is(word, "learners"));
         let mut group = || {
@@ -416,28 +425,29 @@ impl Line<'_> {
         if voters.is_empty() || groups.next().is_some() {
             return Err(self.usage());
         }
-        Ok(Command::Change(Change::Joint { voters, learners, manual }))
+        Ok(ConsoleCommand::Change(ConfigChange::Joint { voters, learners, manual }))
     }
 
-    fn clock(&self) -> Result<Command, Said> {
+    fn clock(&self) -> Result<ConsoleCommand, LocalizedText> {
         let [server, rate] = self.words else { return Err(self.usage()) };
         let server = self.server(server)?;
         let slow = rate.text.strip_prefix(['-', '−']);
         let much = slow.unwrap_or(rate.text.strip_prefix('+').unwrap_or(&rate.text));
-        let ppm = share(much)
+        let ppm = parse_share(much)
             .and_then(|ppm| i32::try_from(ppm).ok())
-            .ok_or_else(|| say!("console-not-a-rate", word = shown(&rate.text)))?;
-        Ok(Command::Clock(server, if slow.is_some() { -ppm } else { ppm }))
+            .ok_or_else(|| say!("console-not-a-rate", word = abbreviate(&rate.text)))?;
+        Ok(ConsoleCommand::Clock(server, if slow.is_some() { -ppm } else { ppm }))
     }
 
-    fn disk(&self) -> Result<Command, Said> {
+    fn disk(&self) -> Result<ConsoleCommand, LocalizedText> {
         let [server, how, rest @ ..] = self.words else { return Err(self.usage()) };
         let server = self.server(server)?;
-        let texts =
-            |words: &[Word]| words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
+        let texts = |words: &[CommandToken]| {
+            words.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ")
+        };
         let change = if ["stall", "stalls"].iter().any(|name| name.eq_ignore_ascii_case(&how.text)) {
             let text = texts(rest);
-            let span_us = options::time(&text).filter(|_| !rest.is_empty());
+            let span_us = options::parse_time(&text).filter(|_| !rest.is_empty());
             DiskChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
         } else {
             let text = texts(&self.words[1..]);
@@ -447,33 +457,33 @@ impl Line<'_> {
                 ("honest", DiskChange::Lies(false)),
                 ("common", DiskChange::Fsync(None)),
             ];
-            let range = || options::span(&text).map(|range| DiskChange::Fsync(Some(range)));
+            let range = || options::parse_range(&text).map(|range| DiskChange::Fsync(Some(range)));
             pick(&known, &text)
                 .or_else(range)
-                .ok_or_else(|| say!("console-not-a-disk", word = shown(&text)))?
+                .ok_or_else(|| say!("console-not-a-disk", word = abbreviate(&text)))?
         };
-        Ok(Command::Disk(server, change))
+        Ok(ConsoleCommand::Disk(server, change))
     }
 
-    fn send(&self) -> Result<Command, Said> {
+    fn send(&self) -> Result<ConsoleCommand, LocalizedText> {
         let (ends, empty) = match self.words {
             [ends @ .., last] if last.text.eq_ignore_ascii_case("empty") => (ends, true),
             ends => (ends, false),
         };
-        let (from, to) = Line { words: ends, ..*self }.two_servers()?;
-        Ok(Command::Send(from, to, empty))
+        let (from, to) = CommandParser { words: ends, ..*self }.two_servers()?;
+        Ok(ConsoleCommand::Send(from, to, empty))
     }
 
-    fn server(&self, word: &Word) -> Result<ServerId, Said> {
+    fn server(&self, word: &CommandToken) -> Result<ServerId, LocalizedText> {
         let digits = word.text.trim_start_matches(['S', 's']);
         let whole = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
         let id = if whole { digits.parse().ok().and_then(ServerId::new) } else { None };
         id.filter(|_| word.text.len() <= digits.len() + 1).ok_or_else(|| {
-            say!("console-not-a-server", word = shown(&word.text), last = format!("S{MAX_SERVERS}"))
+            say!("console-not-a-server", word = abbreviate(&word.text), last = format!("S{MAX_SERVERS}"))
         })
     }
 
-    fn servers(&self) -> Result<Vec<ServerId>, Said> {
+    fn servers(&self) -> Result<Vec<ServerId>, LocalizedText> {
         let words = self.listed(&[',']);
         if words.is_empty() {
             Err(self.usage())
@@ -482,7 +492,7 @@ impl Line<'_> {
         }
     }
 
-    fn two_servers(&self) -> Result<(ServerId, ServerId), Said> {
+    fn two_servers(&self) -> Result<(ServerId, ServerId), LocalizedText> {
         let [one, other] = self.words else { return Err(self.usage()) };
         let (one, other) = (self.server(one)?, self.server(other)?);
         if one == other {
@@ -492,47 +502,56 @@ impl Line<'_> {
     }
 
     /// Returns the arguments, further split at these separators.
-    fn listed(&self, spaces: &[char]) -> Vec<Word> {
+    fn listed(&self, spaces: &[char]) -> Vec<CommandToken> {
         let parts = self.words.iter().flat_map(|word| word.text.split(spaces));
-        parts.filter(|part| !part.is_empty()).map(|part| Word { text: part.into(), quoted: false }).collect()
+        parts
+            .filter(|part| !part.is_empty())
+            .map(|part| CommandToken { text: part.into(), quoted: false })
+            .collect()
     }
 
-    fn schedule(&self) -> Result<Command, Said> {
+    fn schedule(&self) -> Result<ConsoleCommand, LocalizedText> {
         let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
         let is = |word: &str, name: &str| word.eq_ignore_ascii_case(name);
         let (fault, rest) = match words.as_slice() {
-            [] => return Ok(Command::Schedules),
-            [stop] if is(stop, "stop") => return Ok(Command::Calm),
+            [] => return Ok(ConsoleCommand::Schedules),
+            [stop] if is(stop, "stop") => return Ok(ConsoleCommand::Calm),
             // Any preset will do to stop the schedule of link failures.
             [links, stop] if is(links, "links") && is(stop, "stop") => {
-                (Fault::Links(LinkPreset::Halves), &words[1..])
+                (ScheduledFault::Links(LinkPreset::Halves), &words[1..])
             }
-            [links, preset, rest @ ..] if is(links, "links") => (Fault::Links(link_preset(preset)?), rest),
+            [links, preset, rest @ ..] if is(links, "links") => {
+                (ScheduledFault::Links(link_preset(preset)?), rest)
+            }
             [fault, rest @ ..] => (fault_of(fault)?, rest),
         };
 
         match rest {
-            [stop] if is(stop, "stop") => Ok(Command::Schedule(fault, 0, None)),
-            [every] => Ok(Command::Schedule(fault, span_of(every)?, None)),
+            [stop] if is(stop, "stop") => Ok(ConsoleCommand::Schedule(fault, 0, None)),
+            [every] => Ok(ConsoleCommand::Schedule(fault, span_of(every)?, None)),
             [every, word, length] if is(word, "for") => {
-                Ok(Command::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
+                Ok(ConsoleCommand::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
             }
             _ => Err(self.usage()),
         }
     }
 
-    fn workload(&self) -> Result<Command, Said> {
+    fn workload(&self) -> Result<ConsoleCommand, LocalizedText> {
         let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
         let is = |word: &str, names: &[&str]| names.iter().any(|name| word.eq_ignore_ascii_case(name));
         let (clients, every, mut rest) = match words.as_slice() {
-            [] => return Ok(Command::Workload(None)),
-            [stop] if is(stop, &["stop", "0"]) => return Ok(Command::Workload(Some(Workload::none()))),
+            [] => return Ok(ConsoleCommand::Workload(None)),
+            [stop] if is(stop, &["stop", "0"]) => {
+                return Ok(ConsoleCommand::Workload(Some(Workload::none())));
+            }
             [n, clients, every, rest @ ..] if is(clients, &["client", "clients"]) => (n, every, rest),
             _ => return Err(self.usage()),
         };
 
         let number = |text: &str| text.parse::<u32>().map_err(|_| self.usage());
-        let part = |text: &str| share(text).ok_or_else(|| say!("console-not-a-share", word = shown(text)));
+        let part = |text: &str| {
+            parse_share(text).ok_or_else(|| say!("console-not-a-share", word = abbreviate(text)))
+        };
         let clients = u8::try_from(number(clients)?).unwrap_or(u8::MAX);
         let mut load = Workload { clients, every_us: span_of(every)?, ..Workload::default() };
         while let [name, value, others @ ..] = rest {
@@ -546,10 +565,10 @@ impl Line<'_> {
             }
             rest = others;
         }
-        if rest.is_empty() { Ok(Command::Workload(Some(load))) } else { Err(self.usage()) }
+        if rest.is_empty() { Ok(ConsoleCommand::Workload(Some(load))) } else { Err(self.usage()) }
     }
 
-    fn latency(&self) -> Result<Command, Said> {
+    fn latency(&self) -> Result<ConsoleCommand, LocalizedText> {
         let mut words = self.listed(&[]);
         let is_oneway = words.pop_if(|word| word.text.eq_ignore_ascii_case("oneway")).is_some();
         let Some((ends, value @ [_, ..])) =
@@ -558,64 +577,68 @@ impl Line<'_> {
             return Err(self.usage());
         };
 
-        let (one, other) = Line { words: ends, ..*self }.two_servers()?;
+        let (one, other) = CommandParser { words: ends, ..*self }.two_servers()?;
         let ways = [(one, other), (other, one)][..if is_oneway { 1 } else { 2 }].to_vec();
         let value: Vec<&str> = value.iter().map(|word| word.text.as_str()).collect();
-        Setting::of_link(ways, &value.join(" ")).map(Command::Set)
+        OptionAssignment::of_link(ways, &value.join(" ")).map(ConsoleCommand::Set)
     }
 
-    fn links(&self) -> Result<Command, Said> {
+    fn links(&self) -> Result<ConsoleCommand, LocalizedText> {
         match self.words {
-            [] => Ok(Command::Links(None)),
-            [preset] => link_preset(&preset.text).map(|preset| Command::Links(Some(preset))),
+            [] => Ok(ConsoleCommand::Links(None)),
+            [preset] => link_preset(&preset.text).map(|preset| ConsoleCommand::Links(Some(preset))),
             _ => Err(self.usage()),
         }
     }
 
-    fn partition(&self) -> Result<Command, Said> {
+    fn partition(&self) -> Result<ConsoleCommand, LocalizedText> {
         let text: Vec<String> = self.listed(&[',']).into_iter().map(|word| word.text).collect();
         let text = text.join(" ");
         let mut groups = Vec::new();
         for part in text.split('|') {
-            let words: Vec<Word> =
-                part.split_whitespace().map(|text| Word { text: text.into(), quoted: false }).collect();
+            let words: Vec<CommandToken> = part
+                .split_whitespace()
+                .map(|text| CommandToken { text: text.into(), quoted: false })
+                .collect();
             let group: ServerSet = words.iter().map(|word| self.server(word)).collect::<Result<_, _>>()?;
             if !group.is_empty() {
                 groups.push(group);
             }
         }
-        if groups.is_empty() { Err(self.usage()) } else { Ok(Command::Partition(groups)) }
+        if groups.is_empty() { Err(self.usage()) } else { Ok(ConsoleCommand::Partition(groups)) }
     }
 }
 
 /// Parses the name of a schedulable fault that takes no argument.
-fn fault_of(text: &str) -> Result<Fault, Said> {
-    let names = Fault::PLAIN.map(|fault| (fault.name(), fault));
+fn fault_of(text: &str) -> Result<ScheduledFault, LocalizedText> {
+    let names = ScheduledFault::PLAIN.map(|fault| (fault.name(), fault));
     pick(&names, text).ok_or_else(|| {
-        let faults = all(Fault::PLAIN.map(Fault::name).into_iter().chain(["links PRESET"]));
-        say!("console-not-a-fault", word = shown(text), faults)
+        let faults = all(ScheduledFault::PLAIN.map(ScheduledFault::name).into_iter().chain(["links PRESET"]));
+        say!("console-not-a-fault", word = abbreviate(text), faults)
     })
 }
 
 /// Parses a positive duration into microseconds.
-fn span_of(text: &str) -> Result<u64, Said> {
-    options::time(text).filter(|&us| us > 0).ok_or_else(|| say!("console-not-a-time", word = shown(text)))
+fn span_of(text: &str) -> Result<u64, LocalizedText> {
+    options::parse_time(text)
+        .filter(|&us| us > 0)
+        .ok_or_else(|| say!("console-not-a-time", word = abbreviate(text)))
 }
 
 /// Parses the name of a preset of link failures.
-pub(super) fn link_preset(text: &str) -> Result<LinkPreset, Said> {
+pub(super) fn link_preset(text: &str) -> Result<LinkPreset, LocalizedText> {
     let names = LinkPreset::ALL.map(|preset| (preset.name(), preset));
     pick(&names, text).ok_or_else(|| {
-        unknown("preset", text, nearest(text, LinkPreset::ALL.map(LinkPreset::name).into_iter()))
+        unknown_name_error("preset", text, nearest(text, LinkPreset::ALL.map(LinkPreset::name).into_iter()))
     })
 }
 
-fn read_mode(text: &str) -> Result<ReadMode, Said> {
-    pick(ReadMode::ALL, text).ok_or_else(|| say!("console-not-a-read-mode", word = shown(text)))
+fn read_mode(text: &str) -> Result<ReadMode, LocalizedText> {
+    pick(ReadMode::ALL, text).ok_or_else(|| say!("console-not-a-read-mode", word = abbreviate(text)))
 }
 
 /// Whether a word can only be meant as a server, as in `submit S2 text`.
-fn looks_like_server(word: &Word) -> bool {
+fn looks_like_server(word: &CommandToken) -> bool {
     !word.quoted
         && word
             .text

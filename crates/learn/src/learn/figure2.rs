@@ -2,6 +2,9 @@
 
 use crate::raft::Rule;
 
+#[doc(hidden)]
+pub use crate::compat::learn_figure2::*;
+
 /// The boxes of Figure 2, each with its rules in the order in which a server checks them.
 pub const PARTS: [(&str, &[Rule]); 7] = [
     (
@@ -63,7 +66,7 @@ pub fn part_of(rule: Rule) -> Option<(&'static str, &'static [Rule])> {
 
 /// A function of the core, with its doc comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Excerpt {
+pub struct SourceExcerpt {
     /// The number of its first line in the file, from 1.
     pub line: usize,
     /// Its lines without their common indentation, each with whether it names the rule.
@@ -72,7 +75,7 @@ pub struct Excerpt {
 
 /// The functions of a source file that decide by a rule. The file has to be formatted by rustfmt.
 #[must_use]
-pub fn excerpts(source: &str, rule: Rule) -> Vec<Excerpt> {
+pub fn excerpts(source: &str, rule: Rule) -> Vec<SourceExcerpt> {
     let lines: Vec<&str> = source.lines().take_while(|line| *line != "#[cfg(test)]").collect();
     // The comma matches a guard's or choice's argument, but not a plain `is_on(rule)`.
     let argument = format!("rule::{},", rule.name()).to_ascii_lowercase();
@@ -86,10 +89,10 @@ pub fn excerpts(source: &str, rule: Rule) -> Vec<Excerpt> {
         let above = lines[..head].iter().rev().take_while(|line| line.trim_start().starts_with(['/', '#']));
         let first = head - above.count();
         let shown = |line: &&str| (line.strip_prefix(indent).unwrap_or(line).to_owned(), decides(line));
-        Some(Excerpt { line: first + 1, lines: lines[first..=last].iter().map(shown).collect() })
+        Some(SourceExcerpt { line: first + 1, lines: lines[first..=last].iter().map(shown).collect() })
     };
 
-    let mut found: Vec<Excerpt> =
+    let mut found: Vec<SourceExcerpt> =
         (0..lines.len()).filter(|at| decides(lines[*at])).filter_map(around).collect();
     found.dedup();
     found

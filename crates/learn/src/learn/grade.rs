@@ -1,31 +1,37 @@
 //! Grades learners' submissions. **A submission is never trusted**: the simulator decides which answers are
 //! right, and each run is replayed to check that it reaches its goals.
 
-use super::lesson::{AnswerKind, Flaw, Foul, Lesson, MeasureStep, Presentation, ResultsCache, Task, Watch};
-use super::record::{Progress, SolutionContent, Work};
-use crate::timeline::{RecordingError, Script};
+use super::lesson::{
+    AnswerKind, Disqualification, ExperimentStep, GoalTracker, Lesson, LessonError, LessonPresentation,
+    LessonTask, ResultsCache,
+};
+use super::progress::{LessonProgress, SolutionContent, SubmittedSolution};
+use crate::timeline::{RecordingError, ReplayCursor};
 use serde::Serialize;
 use std::sync::{Mutex, PoisonError};
+
+#[doc(hidden)]
+pub use crate::compat::learn_grade::*;
 
 /// The most events of a learner's run that are replayed.
 const EVENTS_MAX: u64 = 200_000;
 
 /// A lesson's questions and tasks with the right answers, ready for grading.
 #[derive(Debug)]
-pub struct Assignment {
+pub struct AssignmentGrader {
     lesson: Lesson,
-    presentation: Presentation,
+    presentation: LessonPresentation,
     /// Each step that asks for a prediction, with the right answer as [`AnswerKind`] writes it.
     pub questions: Vec<(usize, usize)>,
     /// Each step that has goals, with its task.
-    tasks: Vec<(usize, Task)>,
+    tasks: Vec<(usize, LessonTask)>,
     measured: Mutex<ResultsCache>,
 }
 
 /// The result of grading a step's goals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", tag = "outcome")]
-pub enum Outcome {
+pub enum TaskOutcome {
     /// All goals are reached.
     Reached,
     /// No run was submitted for one of the goals.
@@ -48,17 +54,17 @@ pub enum Outcome {
 /// One student's results for an assignment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Grade {
+pub struct StudentGrade {
     /// The answer to each question. `None` if it was not answered.
     pub answers: Vec<Option<usize>>,
     /// The outcome of each step that has goals.
-    pub tasks: Vec<Outcome>,
+    pub tasks: Vec<TaskOutcome>,
 }
 
 /// Statistics of one question over a class.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Item {
+pub struct QuestionStatistics {
     /// The number of the question's step, from 1.
     pub step: usize,
     /// The number of students who answered.
@@ -72,25 +78,28 @@ pub struct Item {
     pub tells: Option<f64>,
 }
 
-impl Assignment {
+impl AssignmentGrader {
     /// Prepares a lesson for grading, with single-choice questions and default points.
     ///
     /// # Errors
     /// The first command of the lesson that fails.
-    pub fn new(lesson: Lesson) -> Result<Assignment, Flaw> {
-        let presentation = Presentation::plain(&lesson);
-        Assignment::presented(lesson, presentation)
+    pub fn new(lesson: Lesson) -> Result<AssignmentGrader, LessonError> {
+        let presentation = LessonPresentation::plain(&lesson);
+        AssignmentGrader::presented(lesson, presentation)
     }
 
     /// Prepares a lesson for grading, with its own kinds of answers and points.
     ///
     /// # Errors
     /// The first command of the lesson that fails.
-    pub fn presented(lesson: Lesson, presentation: Presentation) -> Result<Assignment, Flaw> {
+    pub fn presented(
+        lesson: Lesson,
+        presentation: LessonPresentation,
+    ) -> Result<AssignmentGrader, LessonError> {
         let (mut questions, mut tasks) = (Vec::new(), Vec::new());
         for (number, step) in lesson.steps.iter().enumerate() {
             let mut run = lesson.opening(number)?;
-            step.happen(&mut run)?;
+            step.play_predicted_event(&mut run)?;
             if let Some(right) = presentation.right(&lesson, number, &run) {
                 questions.push((number, right));
             }
@@ -98,20 +107,20 @@ impl Assignment {
                 tasks.push((number, lesson.task(number)?));
             }
         }
-        Ok(Assignment { lesson, presentation, questions, tasks, measured: Mutex::default() })
+        Ok(AssignmentGrader { lesson, presentation, questions, tasks, measured: Mutex::default() })
     }
 
     /// How the lesson's steps are answered, and what they earn.
     #[must_use]
-    pub fn presentation(&self) -> &Presentation {
+    pub fn presentation(&self) -> &LessonPresentation {
         &self.presentation
     }
 
     /// Whether the progress could be from this lesson: its right answers, goals and initial states all match.
     #[must_use]
-    pub fn fits(&self, progress: &Progress) -> bool {
+    pub fn fits(&self, progress: &LessonProgress) -> bool {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
-        let begins = |work: &Work| {
+        let begins = |work: &SubmittedSolution| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
             own.any(|(step, task)| match work.content(&self.presentation.steps[*step]) {
                 SolutionContent::Run { recording, .. } => task.begins(recording),
@@ -126,11 +135,12 @@ impl Assignment {
     /// Returns the points of each question and then each task, and whether the student earned them. The
     /// default is 1 point.
     #[must_use]
-    pub fn points(&self, grade: &Grade) -> Vec<(u32, bool)> {
+    pub fn points(&self, grade: &StudentGrade) -> Vec<(u32, bool)> {
         let steps = &self.presentation.steps;
         let questions = self.questions.iter().map(|(step, _)| steps[*step].question_points);
         let worth = questions.chain(self.tasks().map(|step| steps[step].goal_points));
-        let earned = self.marks(grade).chain(grade.tasks.iter().map(|outcome| *outcome == Outcome::Reached));
+        let earned =
+            self.marks(grade).chain(grade.tasks.iter().map(|outcome| *outcome == TaskOutcome::Reached));
         worth.map(|points| points.unwrap_or(1)).zip(earned).collect()
     }
 
@@ -141,52 +151,58 @@ impl Assignment {
 
     /// Grades a learner's progress.
     #[must_use]
-    pub fn grade(&self, progress: &Progress) -> Grade {
+    pub fn grade(&self, progress: &LessonProgress) -> StudentGrade {
         let chosen = |step: usize| progress.answers.iter().find(|(at, _)| *at == step);
-        Grade {
+        StudentGrade {
             answers: self.questions.iter().map(|(step, _)| Some(chosen(*step)?.1.chosen)).collect(),
             tasks: self.tasks.iter().map(|(step, task)| self.outcome(*step, task, &progress.works)).collect(),
         }
     }
 
     /// Grades a step. Each goal must be reached by one of the runs submitted for it.
-    fn outcome(&self, step: usize, task: &Task, works: &[Work]) -> Outcome {
+    fn outcome(&self, step: usize, task: &LessonTask, works: &[SubmittedSolution]) -> TaskOutcome {
         for goal in 0..self.lesson.steps[step].goals.len() {
-            let mut last = Outcome::Missing;
-            let claims = |work: &&Work| work.step == step && work.goals.contains(&goal);
+            let mut last = TaskOutcome::Missing;
+            let claims = |work: &&SubmittedSolution| work.step == step && work.goals.contains(&goal);
             for work in works.iter().filter(claims) {
                 last = self
                     .replay(step, goal, task, work)
-                    .unwrap_or_else(|why| Outcome::Broken { why: why.to_string() });
-                if last == Outcome::Reached {
+                    .unwrap_or_else(|why| TaskOutcome::Broken { why: why.to_string() });
+                if last == TaskOutcome::Reached {
                     break;
                 }
             }
-            if last != Outcome::Reached {
+            if last != TaskOutcome::Reached {
                 return last;
             }
         }
-        Outcome::Reached
+        TaskOutcome::Reached
     }
 
-    fn replay(&self, step: usize, goal: usize, task: &Task, work: &Work) -> Result<Outcome, RecordingError> {
+    fn replay(
+        &self,
+        step: usize,
+        goal: usize,
+        task: &LessonTask,
+        work: &SubmittedSolution,
+    ) -> Result<TaskOutcome, RecordingError> {
         let (recording, first_event) = match work.content(&self.presentation.steps[step]) {
             SolutionContent::Run { recording, first_event } => (recording, first_event),
             SolutionContent::Slider { experiment, position } => return Ok(self.measure(experiment, position)),
         };
 
-        let (mut run, mut script) = Script::begin(recording)?;
+        let (mut run, mut script) = ReplayCursor::begin(recording)?;
         if !task.begins(recording) {
-            return Ok(Outcome::Elsewhere);
+            return Ok(TaskOutcome::Elsewhere);
         }
-        match task.foul(recording) {
-            Some(Foul::Rules) => return Ok(Outcome::OtherRules),
-            Some(Foul::Tools) => return Ok(Outcome::OtherTools),
+        match task.disqualification(recording) {
+            Some(Disqualification::Rules) => return Ok(TaskOutcome::OtherRules),
+            Some(Disqualification::Tools) => return Ok(TaskOutcome::OtherTools),
             None => {}
         }
 
         while run.world().events() < first_event.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
-        let mut watch = Watch::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);
+        let mut watch = GoalTracker::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);
         while script.step(&mut run, &mut |_, _| {}) {
             if run.world().events() > EVENTS_MAX {
                 return Err(RecordingError::TooManyEvents(EVENTS_MAX));
@@ -194,36 +210,36 @@ impl Assignment {
         }
 
         watch.follow(&run, u64::MAX);
-        Ok(if watch.reached() == [true] { Outcome::Reached } else { Outcome::NotReached })
+        Ok(if watch.reached() == [true] { TaskOutcome::Reached } else { TaskOutcome::NotReached })
     }
 
     /// Repeats an experiment with the learner's slider position.
-    fn measure(&self, measure: &MeasureStep, position: u64) -> Outcome {
+    fn measure(&self, measure: &ExperimentStep, position: u64) -> TaskOutcome {
         let moved = measure
             .experiment()
             .map_err(|flaw| flaw.what)
             .and_then(|it| it.with_slider_at(&position.to_string()));
         let mut cache = self.measured.lock().unwrap_or_else(PoisonError::into_inner);
         match moved.map(|experiment| measure.is_reached_by(cache.measure(&experiment))) {
-            Ok(true) => Outcome::Reached,
-            Ok(false) => Outcome::NotReached,
-            Err(why) => Outcome::Broken { why: why.into() },
+            Ok(true) => TaskOutcome::Reached,
+            Ok(false) => TaskOutcome::NotReached,
+            Err(why) => TaskOutcome::Broken { why: why.into() },
         }
     }
 
     /// How many predictions of a grade are right.
     #[must_use]
-    pub fn right(&self, grade: &Grade) -> usize {
+    pub fn right(&self, grade: &StudentGrade) -> usize {
         self.marks(grade).filter(|right| *right).count()
     }
 
-    fn marks<'a>(&'a self, grade: &'a Grade) -> impl Iterator<Item = bool> + 'a {
+    fn marks<'a>(&'a self, grade: &'a StudentGrade) -> impl Iterator<Item = bool> + 'a {
         self.questions.iter().zip(&grade.answers).map(|((_, right), answer)| *answer == Some(*right))
     }
 
     /// Returns the statistics of each question.
     #[must_use]
-    pub fn items(&self, grades: &[Grade]) -> Vec<Item> {
+    pub fn items(&self, grades: &[StudentGrade]) -> Vec<QuestionStatistics> {
         let item = |(number, (step, right)): (usize, &(usize, usize))| {
             let answers: Vec<usize> = grades.iter().filter_map(|grade| grade.answers[number]).collect();
             let times = |choice: &usize| answers.iter().filter(|answer| *answer == choice).count();
@@ -235,7 +251,7 @@ impl Assignment {
                 let own = grade.answers[number] == Some(*right);
                 (f64::from(u8::from(own)), (self.right(grade) - usize::from(own)) as f64)
             });
-            Item {
+            QuestionStatistics {
                 step: step + 1,
                 answered: answers.len(),
                 right: times(right),

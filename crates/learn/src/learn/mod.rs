@@ -1,11 +1,14 @@
 //! Lessons with their authoring, progress and grading, and the demonstrations of why each rule is needed.
 
-pub mod author;
-pub mod broken;
+pub mod authoring;
+pub mod broken_rules;
+pub mod custom_lessons;
 pub mod figure2;
 pub mod grade;
 pub mod lesson;
-pub mod own;
-pub mod record;
-pub mod saved;
-pub mod together;
+pub mod progress;
+pub mod rule_pairs;
+pub mod stored_progress;
+
+#[doc(hidden)]
+pub use crate::compat::learn::*;

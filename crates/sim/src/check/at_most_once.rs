@@ -3,46 +3,50 @@
 //!
 //! Commands without a session have no such guarantee, and are not checked.
 
-use super::Finding;
-use super::past::Past;
-use super::step_view::Look;
-use super::violation::stands_at;
+use super::PropertyFinding;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
+use super::violation::describe_log_at;
 use crate::collections::Map;
 use crate::i18n::say;
-use crate::kv::Command;
+use crate::kv::KvCommand;
 use crate::raft::{Index, Log, Payload, ServerId};
-use crate::sim::{EventId, TookEffect};
+use crate::sim::{EventId, ExecutedCommand};
 
 /// Remembers the log index at which each command took effect.
 #[derive(Clone, Debug, Default)]
-pub(super) struct AtMostOnce {
+pub(super) struct AtMostOnceChecker {
     /// Each client's executed commands, sorted by serial number.
-    effects: Map<u8, Past<Effect>>,
+    effects: Map<u8, SegmentedVec<FirstExecution>>,
 }
 
 /// The log index at which a command took effect, and the server that applied it first.
 #[derive(Clone, Copy, Debug)]
-struct Effect {
+struct FirstExecution {
     serial: u32,
     index: Index,
     on: ServerId,
     event: EventId,
 }
 
-impl AtMostOnce {
-    pub(super) fn look(&mut self, look: &Look, took_effect: &[TookEffect]) -> Option<Finding> {
+impl AtMostOnceChecker {
+    pub(super) fn check(
+        &mut self,
+        look: &StepView,
+        took_effect: &[ExecutedCommand],
+    ) -> Option<PropertyFinding> {
         let mut finding = None;
         for now in took_effect {
-            let effects = self.effects.get_or_insert(now.client.0, Past::default());
+            let effects = self.effects.get_or_insert(now.client.0, SegmentedVec::default());
             match effects.find(now.serial, |effect| effect.serial) {
                 None => {
-                    let TookEffect { serial, index, .. } = *now;
-                    let effect = Effect { serial, index, on: look.id, event: look.event };
+                    let ExecutedCommand { serial, index, .. } = *now;
+                    let effect = FirstExecution { serial, index, on: look.id, event: look.event };
                     effects.insert(effect, |effect| effect.serial);
                 }
                 // Applying the same entry on another server, or again after a restart, is not a duplicate.
                 Some(first) if first.index < now.index && first.is_in(look.node.log(), now) => {
-                    finding = finding.or_else(|| Some(first.comes_twice(now, look)));
+                    finding = finding.or_else(|| Some(first.duplicate_finding(now, look)));
                 }
                 Some(_) => {}
             }
@@ -51,27 +55,27 @@ impl AtMostOnce {
     }
 }
 
-impl Effect {
+impl FirstExecution {
     /// Whether `log` also has this command at this index. Entries under a snapshot are assumed to match.
-    fn is_in(&self, log: &Log, now: &TookEffect) -> bool {
+    fn is_in(&self, log: &Log, now: &ExecutedCommand) -> bool {
         match log.get(self.index).map(|entry| &entry.payload) {
             None => self.index <= log.base_index(),
-            Some(Payload::Command(bytes)) => Command::decode(bytes)
+            Some(Payload::Command(bytes)) => KvCommand::decode(bytes)
                 .is_some_and(|command| (command.client, command.serial) == (now.client.0, now.serial)),
             Some(_) => false,
         }
     }
 
     #[cold]
-    fn comes_twice(&self, now: &TookEffect, look: &Look) -> Finding {
-        let Effect { serial, index: first, on, event } = *self;
+    fn duplicate_finding(&self, now: &ExecutedCommand, look: &StepView) -> PropertyFinding {
+        let FirstExecution { serial, index: first, on, event } = *self;
         let (id, second, client) = (look.id, now.index, now.client);
         let sentence = say!("property-took-effect-twice", serial, client, server = id, first, second);
         let log = look.node.log();
-        Finding::new([on, id], sentence)
+        PropertyFinding::new([on, id], sentence)
             .at(second)
-            .since([event])
-            .value(say!("property-entry-number", index = first), stands_at(log, first))
-            .value(say!("property-entry-number", index = second), stands_at(log, second))
+            .caused_by([event])
+            .value(say!("property-entry-number", index = first), describe_log_at(log, first))
+            .value(say!("property-entry-number", index = second), describe_log_at(log, second))
     }
 }

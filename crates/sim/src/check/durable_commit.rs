@@ -8,32 +8,32 @@
 //! A server that has lost its disk permanently never votes again, so its earlier acknowledgement still
 //! counts.
 
-use super::Finding;
-use super::leader_completeness::{Committed, LeaderCompleteness};
-use super::log_matching::LogMatching;
-use super::step_view::Look;
-use super::violation::{entry, on, stands_at, uses};
+use super::PropertyFinding;
+use super::leader_completeness::{FirstCommit, LeaderCompletenessChecker};
+use super::log_matching::LogMatchingChecker;
+use super::step_view::StepView;
+use super::violation::{configuration_label, describe_entry, describe_log_at, server_label};
 use crate::i18n::say;
 use crate::raft::{Configuration, Index, Log, ServerId, ServerSet, Term, quorum};
 use crate::sim::{Server, World};
 
 /// Checks Durable Commit, using the history that two other checkers keep.
-pub(super) struct DurableCommit<'a> {
-    pub(super) committed: &'a LeaderCompleteness,
-    pub(super) seen: &'a LogMatching,
+pub(super) struct DurableCommitChecker<'a> {
+    pub(super) committed: &'a LeaderCompletenessChecker,
+    pub(super) seen: &'a LogMatchingChecker,
 }
 
-impl DurableCommit<'_> {
+impl DurableCommitChecker<'_> {
     /// `new_commit` is true if this step committed an entry for the first time.
-    pub(super) fn look(&self, look: &Look, new_commit: bool) -> Option<Finding> {
-        self.counts_disks(look).or_else(|| self.keeps_out(look, new_commit))
+    pub(super) fn check(&self, look: &StepView, new_commit: bool) -> Option<PropertyFinding> {
+        self.check_majority_on_disk(look).or_else(|| self.check_electable_servers(look, new_commit))
     }
 
     /// Checks that the entry a leader has just committed is on a majority of disks.
-    fn counts_disks(&self, look: &Look) -> Option<Finding> {
+    fn check_majority_on_disk(&self, look: &StepView) -> Option<PropertyFinding> {
         let (was, is) = (&look.before, &look.now);
         let leads = is.leads() || was.leads() && was.term == is.term;
-        if !leads || !look.same_life() || is.commit <= was.commit {
+        if !leads || !look.kept_running() || is.commit <= was.commit {
             return None;
         }
 
@@ -45,7 +45,7 @@ impl DurableCommit<'_> {
             let voters = configuration.all_voters();
             let on_disk = |id: &ServerId| {
                 let server = look.world.server(*id);
-                server.is_some_and(|server| holds(&server.disk.durable.log, is.commit, term))
+                server.is_some_and(|server| has_entry(&server.disk.durable.log, is.commit, term))
             };
             let holders: ServerSet = voters.iter().filter(on_disk).collect();
             (!quorum::is_quorum(configuration, holders)).then_some((*configuration, holders))
@@ -53,11 +53,17 @@ impl DurableCommit<'_> {
 
         let found = went_by.map(lacking);
         let [Some((configuration, holders)), Some(_)] = found else { return None };
-        Some(self.too_few(look, term, configuration, holders))
+        Some(self.too_few_copies_finding(look, term, configuration, holders))
     }
 
     #[cold]
-    fn too_few(&self, look: &Look, term: Term, configuration: Configuration, holders: ServerSet) -> Finding {
+    fn too_few_copies_finding(
+        &self,
+        look: &StepView,
+        term: Term,
+        configuration: Configuration,
+        holders: ServerSet,
+    ) -> PropertyFinding {
         let (id, index) = (look.id, look.now.commit);
         let count = u64::from(holders.len());
         let sentence =
@@ -65,56 +71,65 @@ impl DurableCommit<'_> {
 
         let voters = configuration.all_voters();
         let servers = voters.minus(holders).or([id].into_iter().collect());
-        let mut finding = Finding::new(servers.iter(), sentence).at(index);
+        let mut finding = PropertyFinding::new(servers.iter(), sentence).at(index);
         finding = finding
-            .since(self.seen.appeared(index, term))
+            .caused_by(self.seen.appeared(index, term))
             .value(say!("property-fact-configuration"), configuration);
 
         for server in voters.iter().filter_map(|voter| look.world.server(voter)) {
             let label = say!("property-fact-on-disk", server = server.node.id());
-            finding = finding.value(label, stands_at(&server.disk.durable.log, index));
+            finding = finding.value(label, describe_log_at(&server.disk.durable.log, index));
         }
         finding
     }
 
     /// Checks that no server lacking a committed entry could be elected. Tries only the servers that this
     /// step may have affected.
-    fn keeps_out(&self, look: &Look, new_commit: bool) -> Option<Finding> {
+    fn check_electable_servers(&self, look: &StepView, new_commit: bool) -> Option<PropertyFinding> {
         let last = self.committed.committed();
         let term = self.committed.get(last)?.entry.term;
-        let lacks = |server: &Server| !holds(server.node.log(), last, term);
-        let end = |known: &super::step_view::Known| (known.last_term, known.last);
+        let lacks = |server: &Server| !has_entry(server.node.log(), last, term);
+        let end = |known: &super::step_view::TrackedServerState| (known.last_term, known.last);
 
-        let electable = if new_commit || look.reborn || end(&look.now) < end(&look.before) {
+        let electable = if new_commit || look.restarted || end(&look.now) < end(&look.before) {
             // Any server may now lack a committed entry, or have gained this server's vote.
-            look.world.servers().iter().find(|server| lacks(server) && electors(look.world, server).is_some())
+            look.world
+                .servers()
+                .iter()
+                .find(|server| lacks(server) && winning_votes(look.world, server).is_some())
         } else {
             let changed = look.log_from.is_some() || look.now.configuration != look.before.configuration;
-            (changed && lacks(look.server) && electors(look.world, look.server).is_some())
+            (changed && lacks(look.server) && winning_votes(look.world, look.server).is_some())
                 .then_some(look.server)
         }?;
 
         let (index, committed) = self.committed.first_lacking(electable.node.log(), |_| true)?;
-        Some(self.could_lead(look.world, electable, index, committed))
+        Some(self.electable_finding(look.world, electable, index, committed))
     }
 
     #[cold]
-    fn could_lead(&self, world: &World, server: &Server, index: Index, committed: &Committed) -> Finding {
-        let Committed { entry: lost, by, in_term, event } = committed;
+    fn electable_finding(
+        &self,
+        world: &World,
+        server: &Server,
+        index: Index,
+        committed: &FirstCommit,
+    ) -> PropertyFinding {
+        let FirstCommit { entry: lost, by, in_term, event } = committed;
         let (id, node) = (server.node.id(), &server.node);
-        let voters = electors(world, server).unwrap_or_default();
+        let voters = winning_votes(world, server).unwrap_or_default();
         let term = lost.term;
         let sentence =
             say!("property-could-lead", server = id, voters, index, term, by = *by, in_term = *in_term);
 
-        let mut finding = Finding::new([*by, id], sentence).at(index).since([*event]);
+        let mut finding = PropertyFinding::new([*by, id], sentence).at(index).caused_by([*event]);
         // Also cite the event that created the conflicting entry.
         let instead = node.log().get(index).and_then(|entry| self.seen.appeared(index, entry.term));
-        finding = finding.since(instead);
+        finding = finding.caused_by(instead);
         finding = finding
-            .value(say!("property-fact-committed"), entry(lost))
-            .value(on(id), stands_at(node.log(), index));
-        finding = finding.value(uses(id), *node.configuration());
+            .value(say!("property-fact-committed"), describe_entry(lost))
+            .value(server_label(id), describe_log_at(node.log(), index));
+        finding = finding.value(configuration_label(id), *node.configuration());
 
         for voter in voters.iter().filter_map(|voter| world.server(voter)) {
             let log = voter.node.log();
@@ -126,12 +141,12 @@ impl DurableCommit<'_> {
 }
 
 /// Whether `log` has the entry with this index and term, or its snapshot covers that index.
-fn holds(log: &Log, index: Index, term: Term) -> bool {
+fn has_entry(log: &Log, index: Index, term: Term) -> bool {
     log.term_at(index).map_or(index < log.base_index(), |there| there == term)
 }
 
 /// Returns the servers that would vote for `candidate`, or `None` if they can't elect it.
-fn electors(world: &World, candidate: &Server) -> Option<ServerSet> {
+fn winning_votes(world: &World, candidate: &Server) -> Option<ServerSet> {
     let node = &candidate.node;
     let (id, log) = (node.id(), node.log());
     let mut possible = log.configurations_from(node.commit()).chain([node.configuration()]);

@@ -1,23 +1,23 @@
 //! Election Safety (Figure 3, §5.2): at most one leader can be elected in a given term.
 
-use super::Finding;
-use super::past::Past;
-use super::step_view::Look;
-use super::violation::uses;
+use super::PropertyFinding;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
+use super::violation::configuration_label;
 use crate::i18n::say;
 use crate::raft::{ServerId, Term};
 use crate::sim::EventId;
 
 /// Remembers the leader of each term.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ElectionSafety {
+pub(super) struct ElectionSafetyChecker {
     /// Sorted by term.
-    leaders: Past<Led>,
+    leaders: SegmentedVec<FirstLeaderOfTerm>,
 }
 
 /// The first leader of a term, and the event in which it became leader.
 #[derive(Clone, Copy, Debug)]
-struct Led {
+struct FirstLeaderOfTerm {
     term: Term,
     leader: ServerId,
     event: EventId,
@@ -25,25 +25,27 @@ struct Led {
     elected: bool,
 }
 
-impl ElectionSafety {
-    pub(super) fn look(&mut self, look: &Look) -> Option<Finding> {
+impl ElectionSafetyChecker {
+    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
         if !look.newly_leads() {
             return None;
         }
 
         let (term, id) = (look.now.term, look.id);
-        let Some(&Led { leader: first, event, elected, .. }) = self.leaders.find(term, |led| led.term) else {
-            self.leaders
-                .insert(Led { term, leader: id, event: look.event, elected: !look.took_over() }, |led| {
-                    led.term
-                });
+        let Some(&FirstLeaderOfTerm { leader: first, event, elected, .. }) =
+            self.leaders.find(term, |led| led.term)
+        else {
+            self.leaders.insert(
+                FirstLeaderOfTerm { term, leader: id, event: look.event, elected: !look.took_over() },
+                |led| led.term,
+            );
             return None;
         };
-        (first != id).then(|| two_leaders(look, first, event, elected))
+        (first != id).then(|| two_leaders_finding(look, first, event, elected))
     }
 
     /// Returns the event in which `leader` became the leader of `term`, if it was that term's first leader.
-    pub(super) fn elected(&self, leader: ServerId, term: Term) -> Option<EventId> {
+    pub(super) fn election_event(&self, leader: ServerId, term: Term) -> Option<EventId> {
         let led = self.leaders.find(term, |led| led.term)?;
         (led.leader == leader).then_some(led.event)
     }
@@ -58,16 +60,17 @@ impl ElectionSafety {
 }
 
 #[cold]
-fn two_leaders(look: &Look, first: ServerId, event: EventId, elected: bool) -> Finding {
+fn two_leaders_finding(look: &StepView, first: ServerId, event: EventId, elected: bool) -> PropertyFinding {
     let (term, id) = (look.now.term, look.id);
     let (first_elected, second_elected) = (elected, !look.took_over());
     let sentence = say!("property-two-leaders", term, first, second = id, first_elected, second_elected);
 
-    let mut finding =
-        Finding::new([first, id], sentence).since([event]).value(say!("property-fact-term"), term);
+    let mut finding = PropertyFinding::new([first, id], sentence)
+        .caused_by([event])
+        .value(say!("property-fact-term"), term);
     for id in [first, id] {
         if let Some(server) = look.world.server(id) {
-            finding = finding.value(uses(id), *server.node.configuration());
+            finding = finding.value(configuration_label(id), *server.node.configuration());
         }
     }
     finding

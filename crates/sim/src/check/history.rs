@@ -23,18 +23,21 @@
 //! Operations that are known to have failed are left out. An operation that returns in the microsecond in
 //! which another is called precedes it.
 
-use crate::i18n::{Arg, Said, say};
-use crate::kv::{Op, Output};
+use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::kv::{KvOutput, Op};
 use crate::spelling::{printable, shortened, shortened_to};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, Error, MapAccess, SeqAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
+#[doc(hidden)]
+pub use crate::compat::check_history::*;
+
 /// One client operation, with its call time and its response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[serde(into = "Fields")]
-pub struct Operation {
+#[serde(into = "JsonOperation")]
+pub struct HistoryOperation {
     /// The client's number, or 0 for an anonymous client.
     pub client: u32,
     /// The requested operation on one key.
@@ -42,38 +45,38 @@ pub struct Operation {
     /// The time of the call, in microseconds.
     pub call_us: u64,
     /// The response. If `None`, the operation may take effect at any time after the call, or never.
-    pub done: Option<Done>,
+    pub done: Option<OperationReturn>,
 }
 
 /// The response to an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Done {
+pub struct OperationReturn {
     /// The time of the response, in microseconds.
     pub at_us: u64,
     /// The operation's result.
-    pub answer: Answer,
+    pub answer: OperationResult,
 }
 
 /// The result of an operation, as far as the history records it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum OperationResult {
     /// The store's complete output.
-    Output(Output),
+    Output(KvOutput),
     /// A compare-and-set failed, and the value that it found is not recorded.
     Mismatch,
 }
 
-impl From<Output> for Answer {
-    fn from(output: Output) -> Answer {
-        Answer::Output(output)
+impl From<KvOutput> for OperationResult {
+    fn from(output: KvOutput) -> OperationResult {
+        OperationResult::Output(output)
     }
 }
 
-impl fmt::Display for Answer {
+impl fmt::Display for OperationResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Answer::Output(output) => output.fmt(f),
-            Answer::Mismatch => say!("kv-mismatch").fmt(f),
+            OperationResult::Output(output) => output.fmt(f),
+            OperationResult::Mismatch => say!("kv-mismatch").fmt(f),
         }
     }
 }
@@ -81,15 +84,15 @@ impl fmt::Display for Answer {
 /// The operations of all clients, in any order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
-pub struct History(pub Vec<Operation>);
+pub struct ClientHistory(pub Vec<HistoryOperation>);
 
-impl History {
+impl ClientHistory {
     /// Reads a history from JSON.
     ///
     /// # Errors
     /// A message with the line and column of the error, or with the operations that overlap.
-    pub fn parse(text: &str) -> Result<History, String> {
-        let history: History = serde_json::from_str(text)
+    pub fn parse(text: &str) -> Result<ClientHistory, String> {
+        let history: ClientHistory = serde_json::from_str(text)
             .map_err(|error| shortened(say!("error-history-unreadable", why = error.to_string()).into()))?;
         history.check_clients().map(|()| history)
     }
@@ -99,11 +102,11 @@ impl History {
     /// # Errors
     /// A message that names two overlapping operations.
     pub fn check_clients(&self) -> Result<(), String> {
-        let Some((one, other)) = self.overlap() else { return Ok(()) };
+        let Some((one, other)) = self.find_overlap() else { return Ok(()) };
         Err(say!(
             "error-history-overlap",
-            first = self.0[one].told(),
-            second = self.0[other].told(),
+            first = self.0[one].describe(),
+            second = self.0[other].describe(),
             first_number = one + 1,
             second_number = other + 1
         )
@@ -112,7 +115,7 @@ impl History {
 
     /// Finds two operations of one client where the second was called before the first returned. Unanswered
     /// operations count as abandoned.
-    fn overlap(&self) -> Option<(usize, usize)> {
+    fn find_overlap(&self) -> Option<(usize, usize)> {
         let of_clients = (0..self.0.len()).filter(|at| self.0[*at].client != 0);
         let mut operations: Vec<usize> = of_clients.collect();
         let returned = |at: &usize| self.0[*at].done.as_ref().map(|done| done.at_us);
@@ -146,34 +149,34 @@ impl History {
 }
 
 /// The maximum length of an operation's description, in characters.
-const TOLD_MAX: usize = 240;
+const DESCRIPTION_MAX: usize = 240;
 
-impl Operation {
+impl HistoryOperation {
     /// Describes the operation for use in a sentence. A long description is shortened in the middle.
     #[must_use]
-    pub fn told(&self) -> String {
-        shortened_to(TOLD_MAX, printable(&self.to_string()).into())
+    pub fn describe(&self) -> String {
+        shortened_to(DESCRIPTION_MAX, printable(&self.to_string()).into())
     }
 
-    /// Like [`Operation::told`], with the given name for the client, or with none.
+    /// Like [`HistoryOperation::describe`], with the given name for the client, or with none.
     #[must_use]
-    pub fn told_of(&self, client: Option<&str>) -> String {
-        shortened_to(TOLD_MAX, printable(&self.words(client).to_string()).into())
+    pub fn describe_with_client(&self, client: Option<&str>) -> String {
+        shortened_to(DESCRIPTION_MAX, printable(&self.description(client).to_string()).into())
     }
 
-    fn words(&self, client: Option<&str>) -> Said {
+    fn description(&self, client: Option<&str>) -> LocalizedText {
         let op = match client {
-            None => Arg::from(&self.op),
+            None => TextArgument::from(&self.op),
             Some(client) => say!("property-operation-of", client, op = &self.op).into(),
         };
         let time = |number: u64| say!("time-us", number);
         let call = time(self.call_us);
 
         match &self.done {
-            Some(Done { at_us, answer }) => {
+            Some(OperationReturn { at_us, answer }) => {
                 let answer = match answer {
-                    Answer::Output(output) => output.in_sentence(output.to_string()),
-                    Answer::Mismatch => say!("quoted", text = answer.to_string()).into(),
+                    OperationResult::Output(output) => output.in_sentence(output.to_string()),
+                    OperationResult::Mismatch => say!("quoted", text = answer.to_string()).into(),
                 };
                 let ret = time(*at_us);
                 say!("property-operation-done", op, call, answer, ret)
@@ -183,18 +186,18 @@ impl Operation {
     }
 }
 
-impl fmt::Display for Operation {
+impl fmt::Display for HistoryOperation {
     /// For a sentence: `C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 5,300 µs)`. The times are those of the file.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let client = (self.client != 0).then(|| format!("C{}", self.client));
-        self.words(client.as_deref()).fmt(f)
+        self.description(client.as_deref()).fmt(f)
     }
 }
 
 /// The values of the JSON field `op`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-enum Kind {
+enum JsonOperationKind {
     Put,
     Append,
     Get,
@@ -206,12 +209,12 @@ enum Kind {
 /// An operation's JSON fields. In a nested `Option`, the outer one says whether the field is present.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Fields {
+struct JsonOperation {
     #[serde(deserialize_with = "client")]
     client: u32,
     #[serde(deserialize_with = "text")]
     key: String,
-    op: Kind,
+    op: JsonOperationKind,
     #[serde(default, deserialize_with = "written", skip_serializing_if = "Option::is_none")]
     value: Option<String>,
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
@@ -225,23 +228,23 @@ struct Fields {
     ret: Option<u64>,
 }
 
-impl<'de> Deserialize<'de> for History {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<History, D::Error> {
-        deserializer.deserialize_seq(Whole)
+impl<'de> Deserialize<'de> for ClientHistory {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<ClientHistory, D::Error> {
+        deserializer.deserialize_seq(HistoryVisitor)
     }
 }
 
-struct Whole;
+struct HistoryVisitor;
 
-impl<'de> Visitor<'de> for Whole {
-    type Value = History;
+impl<'de> Visitor<'de> for HistoryVisitor {
+    type Value = ClientHistory;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", say!("error-history-expects-array"))
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut operations: A) -> Result<History, A::Error> {
-        let mut history = History::default();
+    fn visit_seq<A: SeqAccess<'de>>(self, mut operations: A) -> Result<ClientHistory, A::Error> {
+        let mut history = ClientHistory::default();
         while let Some(operation) = operations.next_element()? {
             history.0.push(operation);
         }
@@ -249,32 +252,32 @@ impl<'de> Visitor<'de> for Whole {
     }
 }
 
-impl<'de> Deserialize<'de> for Operation {
+impl<'de> Deserialize<'de> for HistoryOperation {
     // A derived implementation would also accept an array of the fields' values.
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Operation, D::Error> {
-        deserializer.deserialize_map(Named)
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<HistoryOperation, D::Error> {
+        deserializer.deserialize_map(OperationVisitor)
     }
 }
 
-struct Named;
+struct OperationVisitor;
 
-impl<'de> Visitor<'de> for Named {
-    type Value = Operation;
+impl<'de> Visitor<'de> for OperationVisitor {
+    type Value = HistoryOperation;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", say!("error-history-expects-operation"))
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Operation, A::Error> {
-        let fields = Fields::deserialize(MapAccessDeserializer::new(fields))?;
+    fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<HistoryOperation, A::Error> {
+        let fields = JsonOperation::deserialize(MapAccessDeserializer::new(fields))?;
         fields.try_into().map_err(A::Error::custom)
     }
 }
 
 /// Accepts only a string, with a translated error for any other type.
-struct Text;
+struct StrictStringVisitor;
 
-impl Visitor<'_> for Text {
+impl Visitor<'_> for StrictStringVisitor {
     type Value = String;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -291,7 +294,7 @@ impl Visitor<'_> for Text {
 }
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
-    deserializer.deserialize_string(Text)
+    deserializer.deserialize_string(StrictStringVisitor)
 }
 
 fn client<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
@@ -313,9 +316,9 @@ fn client<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
 }
 
 /// Accepts a string or null.
-struct Maybe;
+struct OptionalStringVisitor;
 
-impl<'de> Visitor<'de> for Maybe {
+impl<'de> Visitor<'de> for OptionalStringVisitor {
     type Value = Option<String>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -336,11 +339,11 @@ impl<'de> Visitor<'de> for Maybe {
 }
 
 fn written<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
-    deserializer.deserialize_option(Maybe)
+    deserializer.deserialize_option(OptionalStringVisitor)
 }
 
 fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
-    deserializer.deserialize_option(Maybe).map(Some)
+    deserializer.deserialize_option(OptionalStringVisitor).map(Some)
 }
 
 // A custom deserialiser makes `ret` mandatory, so that a forgotten field is not taken for an unanswered
@@ -354,40 +357,41 @@ fn plain<S: Serializer>(ret: &Option<u64>, serializer: S) -> Result<S::Ok, S::Er
     ret.serialize(serializer)
 }
 
-impl TryFrom<Fields> for Operation {
+impl TryFrom<JsonOperation> for HistoryOperation {
     type Error = String;
 
-    fn try_from(fields: Fields) -> Result<Operation, String> {
+    fn try_from(fields: JsonOperation) -> Result<HistoryOperation, String> {
         let done = fields.done()?;
-        let Fields { client, key, op, value, expect, call, .. } = fields;
+        let JsonOperation { client, key, op, value, expect, call, .. } = fields;
         let name = format!("{op:?}").to_lowercase();
 
-        let takes_value = matches!(op, Kind::Put | Kind::Append | Kind::Cas);
+        let takes_value =
+            matches!(op, JsonOperationKind::Put | JsonOperationKind::Append | JsonOperationKind::Cas);
         if takes_value != value.is_some() {
             return Err(say!("error-history-value", op = name, needed = takes_value).into());
         }
         let expect = expect.flatten();
-        if op != Kind::Cas && expect.is_some() {
+        if op != JsonOperationKind::Cas && expect.is_some() {
             return Err(say!("error-history-expect", op = name).into());
         }
 
         let value = value.unwrap_or_default();
         let op = match op {
-            Kind::Put => Op::Put { key, value },
-            Kind::Append => Op::Append { key, value },
-            Kind::Get => Op::Get { key },
-            Kind::Cas => Op::Cas { key, expect, value },
-            Kind::Delete => Op::Delete { key },
-            Kind::Increment => Op::Increment { key },
+            JsonOperationKind::Put => Op::Put { key, value },
+            JsonOperationKind::Append => Op::Append { key, value },
+            JsonOperationKind::Get => Op::Get { key },
+            JsonOperationKind::Cas => Op::Cas { key, expect, value },
+            JsonOperationKind::Delete => Op::Delete { key },
+            JsonOperationKind::Increment => Op::Increment { key },
         };
-        Ok(Operation { client, op, call_us: call, done })
+        Ok(HistoryOperation { client, op, call_us: call, done })
     }
 }
 
-impl Fields {
+impl JsonOperation {
     /// Validates and returns the response, or `None` for an unanswered operation.
-    fn done(&self) -> Result<Option<Done>, String> {
-        let Fields { op, out, ok, call, ret, .. } = self;
+    fn done(&self) -> Result<Option<OperationReturn>, String> {
+        let JsonOperation { op, out, ok, call, ret, .. } = self;
         let Some(at_us) = *ret else {
             return match (out, ok) {
                 (None | Some(None), None) => Ok(None),
@@ -406,50 +410,56 @@ impl Fields {
 
         let output = match (op, ok, out) {
             (_, None, _) => return Err(say!("error-history-lacks", field = "ok").into()),
-            (Kind::Cas, Some(false), None) => return Ok(Some(Done { at_us, answer: Answer::Mismatch })),
-            // A successful compare-and-set found the expected value.
-            (Kind::Cas, Some(true), None) => {
-                Output::Cas { swapped: true, was: self.expect.clone().flatten() }
+            (JsonOperationKind::Cas, Some(false), None) => {
+                return Ok(Some(OperationReturn { at_us, answer: OperationResult::Mismatch }));
             }
-            (Kind::Get | Kind::Increment, _, None) => {
+            // A successful compare-and-set found the expected value.
+            (JsonOperationKind::Cas, Some(true), None) => {
+                KvOutput::Cas { swapped: true, was: self.expect.clone().flatten() }
+            }
+            (JsonOperationKind::Get | JsonOperationKind::Increment, _, None) => {
                 return Err(say!("error-history-lacks", field = "out").into());
             }
-            (Kind::Cas, Some(swapped), Some(was)) => Output::Cas { swapped: *swapped, was: was.clone() },
+            (JsonOperationKind::Cas, Some(swapped), Some(was)) => {
+                KvOutput::Cas { swapped: *swapped, was: was.clone() }
+            }
             (_, Some(false), _) => {
                 return Err(say!("error-history-failed").into());
             }
-            (Kind::Get | Kind::Increment, _, Some(value)) => Output::Value(value.clone()),
+            (JsonOperationKind::Get | JsonOperationKind::Increment, _, Some(value)) => {
+                KvOutput::Value(value.clone())
+            }
             (_, _, Some(Some(_))) => return Err(say!("error-history-out").into()),
-            _ => Output::Done,
+            _ => KvOutput::Done,
         };
-        Ok(Some(Done { at_us, answer: output.into() }))
+        Ok(Some(OperationReturn { at_us, answer: output.into() }))
     }
 }
 
-impl From<Operation> for Fields {
-    fn from(Operation { client, op, call_us: call, done }: Operation) -> Fields {
+impl From<HistoryOperation> for JsonOperation {
+    fn from(HistoryOperation { client, op, call_us: call, done }: HistoryOperation) -> JsonOperation {
         let (key, op, value, expect) = match op {
-            Op::Put { key, value } => (key, Kind::Put, Some(value), None),
-            Op::Set { value } => (String::new(), Kind::Put, Some(value), None),
-            Op::Append { key, value } => (key, Kind::Append, Some(value), None),
-            Op::Cas { key, expect, value } => (key, Kind::Cas, Some(value), Some(expect)),
-            Op::Delete { key } => (key, Kind::Delete, None, None),
-            Op::Increment { key } => (key, Kind::Increment, None, None),
+            Op::Put { key, value } => (key, JsonOperationKind::Put, Some(value), None),
+            Op::Set { value } => (String::new(), JsonOperationKind::Put, Some(value), None),
+            Op::Append { key, value } => (key, JsonOperationKind::Append, Some(value), None),
+            Op::Cas { key, expect, value } => (key, JsonOperationKind::Cas, Some(value), Some(expect)),
+            Op::Delete { key } => (key, JsonOperationKind::Delete, None, None),
+            Op::Increment { key } => (key, JsonOperationKind::Increment, None, None),
             // `Submit` and `Register` have no key, and never occur in a history.
-            Op::Get { key } | Op::Submit { text: key } => (key, Kind::Get, None, None),
-            Op::Register { .. } => (String::new(), Kind::Get, None, None),
+            Op::Get { key } | Op::Submit { text: key } => (key, JsonOperationKind::Get, None, None),
+            Op::Register { .. } => (String::new(), JsonOperationKind::Get, None, None),
         };
 
         let ret = done.as_ref().map(|done| done.at_us);
         let (out, ok) = match done.map(|done| done.answer) {
             None => (None, None),
-            Some(Answer::Mismatch) => (None, Some(false)),
-            Some(Answer::Output(output)) => match output {
-                Output::Value(value) => (Some(value), Some(true)),
-                Output::Cas { swapped, was } => (Some(was), Some(swapped)),
-                Output::Done | Output::NoSession | Output::Outdated => (None, Some(true)),
+            Some(OperationResult::Mismatch) => (None, Some(false)),
+            Some(OperationResult::Output(output)) => match output {
+                KvOutput::Value(value) => (Some(value), Some(true)),
+                KvOutput::Cas { swapped, was } => (Some(was), Some(swapped)),
+                KvOutput::Done | KvOutput::NoSession | KvOutput::Outdated => (None, Some(true)),
             },
         };
-        Fields { client, key, op, value, expect, out, ok, call, ret }
+        JsonOperation { client, key, op, value, expect, out, ok, call, ret }
     }
 }

@@ -1,34 +1,36 @@
 //! Latest Configuration (§6): a server uses the latest configuration in its log, committed or not. If the log
 //! has none, it uses its snapshot's (§7).
 
-use super::Finding;
-use super::step_view::Look;
-use super::violation::uses;
+use super::PropertyFinding;
+use super::step_view::StepView;
+use super::violation::configuration_label;
 use crate::i18n::say;
 use crate::raft::{Configuration, Index, Payload};
 
-pub(super) fn look(look: &Look) -> Option<Finding> {
+pub(super) fn check(look: &StepView) -> Option<PropertyFinding> {
     let (was, is) = (&look.before, &look.now);
-    let touched = look.log_from.is_some() || look.reborn || is.base != was.base;
+    let touched = look.log_from.is_some() || look.restarted || is.base != was.base;
     if !touched && is.configuration == was.configuration {
         return None;
     }
 
     let (log, goes_by) = (look.node.log(), is.configuration);
-    let (index, latest) = latest(look);
+    let (index, latest) = find_latest(look);
     (goes_by != latest).then(|| {
         let id = look.id;
         let in_snapshot = index <= log.base_index();
         let sentence =
             say!("property-old-configuration", server = id, used = goes_by, latest, index, in_snapshot);
-        let finding = Finding::new([id], sentence).at(index);
-        finding.value(uses(id), goes_by).value(say!("property-fact-latest-configuration"), latest)
+        let finding = PropertyFinding::new([id], sentence).at(index);
+        finding
+            .value(configuration_label(id), goes_by)
+            .value(say!("property-fact-latest-configuration"), latest)
     })
 }
 
 /// Returns the latest configuration and its index. Scans the entries written in this step, and trusts the
 /// log's cache for older ones.
-fn latest(look: &Look) -> (Index, Configuration) {
+fn find_latest(look: &StepView) -> (Index, Configuration) {
     let log = look.node.log();
     let mut index = log.last_index();
     while let Some(from) = look.log_from

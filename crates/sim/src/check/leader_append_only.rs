@@ -1,21 +1,21 @@
 //! Leader Append-Only (Figure 3, §5.3): a leader never overwrites or deletes entries in its log; it
 //! only appends new entries.
 
-use super::Finding;
-use super::election_safety::ElectionSafety;
-use super::step_view::Look;
+use super::PropertyFinding;
+use super::election_safety::ElectionSafetyChecker;
+use super::step_view::StepView;
 use crate::i18n::say;
 
-pub(super) fn look(look: &Look, leaders: &ElectionSafety) -> Option<Finding> {
+pub(super) fn check(look: &StepView, leaders: &ElectionSafetyChecker) -> Option<PropertyFinding> {
     let from = look.log_from?;
-    let led = look.before.leads() && look.leads() && look.before.term == look.now.term && !look.reborn;
+    let led = look.before.leads() && look.leads() && look.before.term == look.now.term && !look.restarted;
     if !led || from > look.before.last {
         return None;
     }
 
     let (id, term) = (look.id, look.now.term);
     let sentence = say!("property-leader-overwrote", leader = id, term, index = from);
-    let finding = Finding::new([id], sentence).at(from).since(leaders.elected(id, term));
+    let finding = PropertyFinding::new([id], sentence).at(from).caused_by(leaders.election_event(id, term));
     Some(
         finding
             .value(say!("property-fact-log-ended"), look.before.last)

@@ -1,34 +1,34 @@
 //! Leader Completeness (Figure 3, §5.4): if a log entry is committed in a given term, then that entry
 //! will be present in the logs of the leaders for all higher-numbered terms.
 
-use super::Finding;
-use super::election_safety::ElectionSafety;
-use super::past::Past;
-use super::step_view::Look;
-use super::violation::{entry, on, stands_at};
+use super::PropertyFinding;
+use super::election_safety::ElectionSafetyChecker;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
+use super::violation::{describe_entry, describe_log_at, server_label};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, Log, Node, ServerId, Term};
 use crate::sim::EventId;
 
 /// Remembers every committed entry, and the term in which it was committed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct LeaderCompleteness {
+pub(super) struct LeaderCompletenessChecker {
     /// The first commit at each log index.
-    committed: Past<Committed>,
+    committed: SegmentedVec<FirstCommit>,
     /// Each term in which entries were committed, with the last index committed in it.
-    stretches: Past<(Term, Index)>,
+    commit_terms: SegmentedVec<(Term, Index)>,
 }
 
 /// A committed entry, with the server, term and event that first committed it.
 #[derive(Clone, Debug)]
-pub(super) struct Committed {
+pub(super) struct FirstCommit {
     pub(super) entry: Entry,
     pub(super) by: ServerId,
     pub(super) in_term: Term,
     pub(super) event: EventId,
 }
 
-impl Committed {
+impl FirstCommit {
     /// Whether `log` has this entry at `index`. Compacted entries are assumed to match, except that the
     /// snapshot's last term is compared.
     pub(super) fn is_in(&self, log: &Log, index: Index) -> bool {
@@ -40,23 +40,23 @@ impl Committed {
     }
 
     #[cold]
-    fn is_missed(&self, node: &Node, index: Index, leaders: &ElectionSafety) -> Finding {
-        let Committed { entry: lost, by, in_term, event } = self;
+    fn missing_finding(&self, node: &Node, index: Index, leaders: &ElectionSafetyChecker) -> PropertyFinding {
+        let FirstCommit { entry: lost, by, in_term, event } = self;
         let (leader, term) = (node.id(), node.term());
         let (of_term, in_term) = (lost.term, *in_term);
         let sentence = say!("property-leader-lacks", leader, term, index, of_term, by = *by, in_term);
 
-        let finding = Finding::new([*by, leader], sentence).at(index);
-        let finding = finding.since([*event]).since(leaders.elected(leader, term));
+        let finding = PropertyFinding::new([*by, leader], sentence).at(index);
+        let finding = finding.caused_by([*event]).caused_by(leaders.election_event(leader, term));
         finding
-            .value(say!("property-fact-committed"), entry(lost))
-            .value(on(leader), stands_at(node.log(), index))
+            .value(say!("property-fact-committed"), describe_entry(lost))
+            .value(server_label(leader), describe_log_at(node.log(), index))
     }
 }
 
-impl LeaderCompleteness {
+impl LeaderCompletenessChecker {
     /// Records the entries that this server is the first to commit. Returns whether there were any.
-    pub(super) fn note_commits(&mut self, look: &Look) -> bool {
+    pub(super) fn record_commits(&mut self, look: &StepView) -> bool {
         if look.now.commit <= self.committed() {
             return false;
         }
@@ -67,36 +67,41 @@ impl LeaderCompleteness {
             && let Some(entry) = log.get(self.committed().next())
         {
             let (by, in_term, event) = (look.id, look.now.term, look.event);
-            self.committed.push(Committed { entry: entry.clone(), by, in_term, event });
+            self.committed.push(FirstCommit { entry: entry.clone(), by, in_term, event });
         }
 
         let upto = self.committed();
         if upto > known {
-            if self.stretches.last().is_some_and(|(term, _)| *term == look.now.term) {
-                self.stretches.pop();
+            if self.commit_terms.last().is_some_and(|(term, _)| *term == look.now.term) {
+                self.commit_terms.pop();
             }
-            self.stretches.push((look.now.term, upto));
+            self.commit_terms.push((look.now.term, upto));
         }
         upto > known
     }
 
     /// Checks a newly elected leader, or all leaders if `new_commit` says that this step committed a new
     /// entry.
-    pub(super) fn look(&self, look: &Look, new_commit: bool, leaders: &ElectionSafety) -> Option<Finding> {
+    pub(super) fn check(
+        &self,
+        look: &StepView,
+        new_commit: bool,
+        leaders: &ElectionSafetyChecker,
+    ) -> Option<PropertyFinding> {
         let found = if new_commit {
             let servers = look.world.servers().iter().filter(|server| server.up);
-            servers.map(|server| &server.node).find_map(|node| self.lacks(node))
+            servers.map(|server| &server.node).find_map(|node| self.missing_from_leader(node))
         } else if look.newly_leads() {
-            self.lacks(look.node)
+            self.missing_from_leader(look.node)
         } else {
             None
         };
-        found.map(|(node, index, committed)| committed.is_missed(node, index, leaders))
+        found.map(|(node, index, committed)| committed.missing_finding(node, index, leaders))
     }
 
     /// If `node` is a leader, finds an entry committed in an earlier term that it lacks. By Log Matching, it
     /// has them all if it has the last one.
-    fn lacks<'a>(&self, node: &'a Node) -> Option<(&'a Node, Index, &Committed)> {
+    fn missing_from_leader<'a>(&self, node: &'a Node) -> Option<(&'a Node, Index, &FirstCommit)> {
         if !node.is_leader() {
             return None;
         }
@@ -106,7 +111,7 @@ impl LeaderCompleteness {
             return None;
         }
 
-        let earlier = |committed: &Committed| committed.in_term < node.term();
+        let earlier = |committed: &FirstCommit| committed.in_term < node.term();
         self.first_lacking(node.log(), earlier).map(|(index, committed)| (node, index, committed))
     }
 
@@ -114,9 +119,9 @@ impl LeaderCompleteness {
     pub(super) fn first_lacking(
         &self,
         log: &Log,
-        predicate: impl Fn(&Committed) -> bool,
-    ) -> Option<(Index, &Committed)> {
-        let lacking = |(index, one): &(Index, &Committed)| predicate(one) && !one.is_in(log, *index);
+        predicate: impl Fn(&FirstCommit) -> bool,
+    ) -> Option<(Index, &FirstCommit)> {
+        let lacking = |(index, one): &(Index, &FirstCommit)| predicate(one) && !one.is_in(log, *index);
         (1..).map(Index).zip(self.committed.iter()).find(lacking)
     }
 
@@ -124,8 +129,8 @@ impl LeaderCompleteness {
     fn last_before(&self, term: Term) -> Option<Index> {
         // Search backwards, since the answer is usually among the last two. The terms are ascending unless a
         // rule is off.
-        let mut n = self.stretches.len();
-        while let Some((in_term, last)) = self.stretches.get(n) {
+        let mut n = self.commit_terms.len();
+        while let Some((in_term, last)) = self.commit_terms.get(n) {
             if *in_term < term {
                 return Some(*last);
             }
@@ -134,7 +139,7 @@ impl LeaderCompleteness {
         None
     }
 
-    pub(super) fn get(&self, index: Index) -> Option<&Committed> {
+    pub(super) fn get(&self, index: Index) -> Option<&FirstCommit> {
         self.committed.get(index.0)
     }
 

@@ -4,10 +4,10 @@
 //! For each (index, term) that was ever in a log, the checker remembers the entry and its predecessor's term.
 //! If these agree in all logs, then by induction the whole prefixes do.
 
-use super::Finding;
-use super::past::Past;
-use super::step_view::Look;
-use super::violation::{self, payload, same};
+use super::PropertyFinding;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
+use super::violation::{self, describe_payload, same_payload};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, Payload, ServerId, Term};
 use crate::sim::EventId;
@@ -15,24 +15,24 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct LogMatching {
+pub(super) struct LogMatchingChecker {
     /// The first entry seen at each index. Usually it is the only one.
-    first: Past<Seen>,
+    first: SegmentedVec<FirstSeenEntry>,
     /// The entries of other terms at the same indexes.
-    others: Arc<BTreeMap<(Index, Term), Seen>>,
+    others: Arc<BTreeMap<(Index, Term), FirstSeenEntry>>,
 }
 
 #[derive(Clone, Debug)]
-struct Seen {
+struct FirstSeenEntry {
     term: Term,
-    before: Term,
+    prev_term: Term,
     payload: Payload,
     on: ServerId,
     event: EventId,
 }
 
-impl LogMatching {
-    pub(super) fn look(&mut self, look: &Look) -> Option<Finding> {
+impl LogMatchingChecker {
+    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
         let log = look.node.log();
         let mut index = look.log_from?.max(log.first_index());
         let mut before = log.term_at(index.prev()).unwrap_or_default();
@@ -43,15 +43,15 @@ impl LogMatching {
                 (before, index) = (entry.term, index.next());
                 continue;
             };
-            if !same(&seen.payload, &entry.payload) || seen.before != before {
-                return Some(seen.differs(index, before, entry, look.id));
+            if !same_payload(&seen.payload, &entry.payload) || seen.prev_term != before {
+                return Some(seen.mismatch_finding(index, before, entry, look.id));
             }
             (before, index) = (entry.term, index.next());
         }
         None
     }
 
-    fn seen(&self, index: Index, term: Term) -> Option<&Seen> {
+    fn seen(&self, index: Index, term: Term) -> Option<&FirstSeenEntry> {
         match self.first.get(index.0) {
             Some(seen) if seen.term == term => Some(seen),
             _ if self.others.is_empty() => None,
@@ -59,9 +59,9 @@ impl LogMatching {
         }
     }
 
-    fn remember(&mut self, index: Index, before: Term, entry: &Entry, look: &Look) {
+    fn remember(&mut self, index: Index, before: Term, entry: &Entry, look: &StepView) {
         let Entry { term, payload } = entry.clone();
-        let seen = Seen { term, before, payload, on: look.id, event: look.event };
+        let seen = FirstSeenEntry { term, prev_term: before, payload, on: look.id, event: look.event };
         if index.0 == self.first.len() + 1 {
             self.first.push(seen);
         } else {
@@ -75,15 +75,15 @@ impl LogMatching {
     }
 }
 
-impl Seen {
+impl FirstSeenEntry {
     #[cold]
-    fn differs(&self, index: Index, before: Term, entry: &Entry, id: ServerId) -> Finding {
-        let Seen { on, event, .. } = *self;
+    fn mismatch_finding(&self, index: Index, before: Term, entry: &Entry, id: ServerId) -> PropertyFinding {
+        let FirstSeenEntry { on, event, .. } = *self;
         let term = entry.term;
         let sentence = if self.payload != entry.payload {
             say!("property-other-content", index, term, first = on, second = id, same = on == id)
         } else {
-            let was = self.before;
+            let was = self.prev_term;
             say!(
                 "property-other-predecessor",
                 index,
@@ -97,12 +97,12 @@ impl Seen {
         };
 
         let label = |server| say!("property-fact-previous-term", server);
-        Finding::new([on, id], sentence)
+        PropertyFinding::new([on, id], sentence)
             .at(index)
-            .since([event])
-            .value(violation::on(on), payload(&self.payload))
-            .value(label(on), self.before)
-            .value(violation::on(id), payload(&entry.payload))
+            .caused_by([event])
+            .value(violation::server_label(on), describe_payload(&self.payload))
+            .value(label(on), self.prev_term)
+            .value(violation::server_label(id), describe_payload(&entry.payload))
             .value(label(id), before)
     }
 }

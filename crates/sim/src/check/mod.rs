@@ -7,58 +7,61 @@
 mod at_most_once;
 mod durable_commit;
 mod election_safety;
+pub mod entry_fate;
 pub mod goal;
 pub mod history;
 #[doc(hidden)]
 pub mod imported_history;
+mod index_order;
 mod latest_configuration;
 mod leader_append_only;
 mod leader_completeness;
 pub mod linearizability;
 mod liveness;
 mod log_matching;
-mod monotone;
+mod monotonicity;
 mod one_vote;
-mod order;
-pub mod outlook;
-mod past;
 mod property;
+mod segmented_vec;
 mod state_machine_safety;
 mod step_view;
 mod violation;
 
 pub use property::Property;
-pub use violation::{Fact, Violation};
+pub use violation::{Violation, ViolationDetail};
 
-use crate::raft::{Entry, Guard, Index, MAX_SERVERS, Observer, ServerId, ServerSet, Term};
-use crate::sim::{Event, EventId, Server, Stepped, Watch, World};
-use durable_commit::DurableCommit;
-use step_view::{Known, Look};
-use violation::{Finding, START};
+use crate::raft::{Entry, Guard, GuardObserver, Index, MAX_SERVERS, ServerId, ServerSet, Term};
+use crate::sim::{Event, EventId, Server, StepReport, World, WorldObserver};
+use durable_commit::DurableCommitChecker;
+use step_view::{StepView, TrackedServerState};
+use violation::{PropertyFinding, START};
+
+#[doc(hidden)]
+pub use crate::compat::check::*;
 
 /// Checks all properties after each step of a run, and collects their violations.
 #[derive(Clone, Debug)]
-pub struct Checker {
-    known: [Option<Known>; MAX_SERVERS as usize],
-    election_safety: election_safety::ElectionSafety,
-    log_matching: log_matching::LogMatching,
-    leader_completeness: leader_completeness::LeaderCompleteness,
-    state_machine_safety: state_machine_safety::StateMachineSafety,
-    monotone: monotone::Monotone,
-    one_vote: one_vote::OneVote,
-    at_most_once: at_most_once::AtMostOnce,
-    linearizability: linearizability::Watching,
-    liveness: liveness::Liveness,
+pub struct PropertyChecker {
+    known: [Option<TrackedServerState>; MAX_SERVERS as usize],
+    election_safety: election_safety::ElectionSafetyChecker,
+    log_matching: log_matching::LogMatchingChecker,
+    leader_completeness: leader_completeness::LeaderCompletenessChecker,
+    state_machine_safety: state_machine_safety::StateMachineSafetyChecker,
+    monotone: monotonicity::MonotonicityChecker,
+    one_vote: one_vote::OneVoteChecker,
+    at_most_once: at_most_once::AtMostOnceChecker,
+    linearizability: linearizability::OnlineLinearizabilityChecker,
+    liveness: liveness::LivenessChecker,
     violations: Vec<Violation>,
     /// The number of server steps checked.
-    looked: u64,
+    steps_checked: u64,
 }
 
-impl Checker {
+impl PropertyChecker {
     /// A checker of a run that begins with this world.
     #[must_use]
-    pub fn new(world: &World) -> Checker {
-        let mut checker = Checker {
+    pub fn new(world: &World) -> PropertyChecker {
+        let mut checker = PropertyChecker {
             known: Default::default(),
             election_safety: Default::default(),
             log_matching: Default::default(),
@@ -67,16 +70,16 @@ impl Checker {
             monotone: Default::default(),
             one_vote: Default::default(),
             at_most_once: Default::default(),
-            linearizability: linearizability::Watching::new(world),
-            liveness: liveness::Liveness::new(world),
+            linearizability: linearizability::OnlineLinearizabilityChecker::new(world),
+            liveness: liveness::LivenessChecker::new(world),
             violations: Vec::new(),
-            looked: 0,
+            steps_checked: 0,
         };
 
         for id in world.ids() {
             let (event, log_from) = (START, Some(Index(1)));
             let took_effect = &[];
-            let step = Stepped {
+            let step = StepReport {
                 event,
                 server: Some(id),
                 client: None,
@@ -85,22 +88,22 @@ impl Checker {
                 reborn: true,
                 took_effect,
             };
-            checker.look(world, &step);
+            checker.check_step(world, &step);
         }
         checker
     }
 
     /// Checks the properties that a step may have affected.
-    pub fn look(&mut self, world: &World, step: &Stepped) {
-        self.look_at_client(world, step);
-        if let Some(finding) = self.liveness.look(world, step.acted) {
+    pub fn check_step(&mut self, world: &World, step: &StepReport) {
+        self.check_client(world, step);
+        if let Some(finding) = self.liveness.check(world, step.acted) {
             self.report(Property::Liveness, finding, step.event, world);
         }
 
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };
-        self.looked += 1;
-        if let Some(disordered) = order::disordered(server) {
-            self.report(Property::Order, order::judge(id, disordered), step.event, world);
+        self.steps_checked += 1;
+        if let Some(disordered) = index_order::find_disordered_progress(server) {
+            self.report(Property::Order, index_order::progress_finding(id, disordered), step.event, world);
         }
 
         // Most steps change nothing that the remaining properties depend on.
@@ -108,53 +111,63 @@ impl Checker {
         if step.log_from.is_none()
             && !step.reborn
             && step.took_effect.is_empty()
-            && known.as_ref().is_some_and(|known| *known == Known::of(server))
+            && known.as_ref().is_some_and(|known| *known == TrackedServerState::of(server))
             && !self.one_vote.is_pending(id, server)
         {
             return;
         }
 
-        let now = Known::of(server);
+        let now = TrackedServerState::of(server);
         let before = known.replace(now);
         // Treat a server that is seen for the first time as just restarted.
-        let step = &Stepped { reborn: step.reborn || before.is_none(), ..*step };
-        self.look_closely(world, server, step, before.unwrap_or(now), now);
+        let step = &StepReport { reborn: step.reborn || before.is_none(), ..*step };
+        self.check_server(world, server, step, before.unwrap_or(now), now);
     }
 
     /// Checks the safety properties after a server's state has changed.
-    fn look_closely(&mut self, world: &World, server: &Server, step: &Stepped, before: Known, now: Known) {
-        let Stepped { event, log_from, reborn, took_effect, .. } = *step;
+    fn check_server(
+        &mut self,
+        world: &World,
+        server: &Server,
+        step: &StepReport,
+        before: TrackedServerState,
+        now: TrackedServerState,
+    ) {
+        let StepReport { event, log_from, reborn, took_effect, .. } = *step;
         let node = &server.node;
-        let look = &Look { world, event, server, node, id: node.id(), now, before, log_from, reborn };
+        let look =
+            &StepView { world, event, server, node, id: node.id(), now, before, log_from, restarted: reborn };
 
         // These three go first, because other properties use the history that they record.
-        let election_safety = self.election_safety.look(look);
-        let log_matching = self.log_matching.look(look);
-        let new_commit = self.leader_completeness.note_commits(look);
+        let election_safety = self.election_safety.check(look);
+        let log_matching = self.log_matching.check(look);
+        let new_commit = self.leader_completeness.record_commits(look);
         let leaders = &self.election_safety;
-        let durable_commit = DurableCommit { committed: &self.leader_completeness, seen: &self.log_matching };
+        let durable_commit =
+            DurableCommitChecker { committed: &self.leader_completeness, seen: &self.log_matching };
 
         // Skip the expensive checks once they have failed, since a violation may persist for many steps.
         let holds = |property| self.violations.iter().all(|violation| violation.property != property);
         let completeness = holds(Property::LeaderCompleteness)
-            .then(|| self.leader_completeness.look(look, new_commit, leaders))
+            .then(|| self.leader_completeness.check(look, new_commit, leaders))
             .flatten();
-        let durable = holds(Property::DurableCommit).then(|| durable_commit.look(look, new_commit)).flatten();
+        let durable =
+            holds(Property::DurableCommit).then(|| durable_commit.check(look, new_commit)).flatten();
 
         let findings = [
             (Property::ElectionSafety, election_safety),
-            (Property::LeaderAppendOnly, leader_append_only::look(look, leaders)),
+            (Property::LeaderAppendOnly, leader_append_only::check(look, leaders)),
             (Property::LogMatching, log_matching),
             (Property::LeaderCompleteness, completeness),
-            (Property::StateMachineSafety, self.state_machine_safety.look(look)),
-            (Property::Monotone, self.monotone.look(look)),
+            (Property::StateMachineSafety, self.state_machine_safety.check(look)),
+            (Property::Monotone, self.monotone.check(look)),
             (Property::DurableCommit, durable),
-            (Property::OneVote, self.one_vote.look(look)),
-            (Property::Order, order::look(look)),
-            (Property::LatestConfiguration, latest_configuration::look(look)),
-            (Property::AtMostOnce, self.at_most_once.look(look, took_effect)),
+            (Property::OneVote, self.one_vote.check(look)),
+            (Property::Order, index_order::check(look)),
+            (Property::LatestConfiguration, latest_configuration::check(look)),
+            (Property::AtMostOnce, self.at_most_once.check(look, took_effect)),
         ];
-        self.linearizability.look_at_log(look);
+        self.linearizability.record_proposals(look);
 
         for (property, finding) in findings {
             if let Some(finding) = finding {
@@ -164,19 +177,20 @@ impl Checker {
     }
 
     /// Passes a client's call or response to the linearizability check.
-    fn look_at_client(&mut self, world: &World, step: &Stepped) {
+    fn check_client(&mut self, world: &World, step: &StepReport) {
         let client = step.client.and_then(|id| world.client(id));
-        if let Some(finding) = client.and_then(|client| self.linearizability.look(client, step.event)) {
+        if let Some(finding) = client.and_then(|client| self.linearizability.check_client(client, step.event))
+        {
             self.report(Property::Linearizability, finding, step.event, world);
         }
     }
 
     /// Records a violation if it is the property's first. Later ones are often just its consequences.
-    fn report(&mut self, property: Property, finding: Finding, event: EventId, world: &World) {
+    fn report(&mut self, property: Property, finding: PropertyFinding, event: EventId, world: &World) {
         if property.is_checked_in(world)
             && self.violations.iter().all(|violation| violation.property != property)
         {
-            self.violations.push(finding.dated(property, event, world.now_us()));
+            self.violations.push(finding.into_violation(property, event, world.now_us()));
         }
     }
 
@@ -225,7 +239,7 @@ impl Checker {
     /// Returns the servers that [`Property::Liveness`] currently requires to elect a leader, or `None` if no
     /// majority is healthy.
     #[must_use]
-    pub fn promised(&self) -> Option<ServerSet> {
+    pub fn healthy_majority(&self) -> Option<ServerSet> {
         self.liveness.majority()
     }
 
@@ -237,13 +251,13 @@ impl Checker {
 
     /// Returns the number of server steps checked.
     #[must_use]
-    pub fn looked(&self) -> u64 {
-        self.looked
+    pub fn steps_checked(&self) -> u64 {
+        self.steps_checked
     }
 }
 
 // A checker can observe a world directly, if no trace is needed.
-impl Observer for Checker {
+impl GuardObserver for PropertyChecker {
     fn watches(&self) -> bool {
         false
     }
@@ -251,8 +265,8 @@ impl Observer for Checker {
     fn decided(&mut self, _: Guard) {}
 }
 
-impl Watch for Checker {
-    fn happened(&mut self, world: &World, step: &Stepped, _: Option<Event>) {
-        self.look(world, step);
+impl WorldObserver for PropertyChecker {
+    fn happened(&mut self, world: &World, step: &StepReport, _: Option<Event>) {
+        self.check_step(world, step);
     }
 }

@@ -3,61 +3,63 @@
 //! While a server runs, a vote is binding as soon as it is in memory. A crash may undo a vote that was
 //! neither on disk nor sent, since nothing depends on it yet (Figure 2).
 
-use super::Finding;
-use super::past::Past;
-use super::step_view::Look;
+use super::PropertyFinding;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
 use crate::i18n::say;
-use crate::raft::{Body, MAX_SERVERS, Message, ServerId, Term, Token};
+use crate::raft::{MAX_SERVERS, Message, MessageBody, ServerId, Term, WriteToken};
 use crate::sim::{EventId, Server};
 
 /// Remembers who voted for whom.
 #[derive(Clone, Debug, Default)]
-pub(super) struct OneVote {
-    votes: [Votes; MAX_SERVERS as usize],
+pub(super) struct OneVoteChecker {
+    votes: [ServerVoteHistory; MAX_SERVERS as usize],
 }
 
 /// The votes of one server.
 #[derive(Clone, Debug, Default)]
-struct Votes {
+struct ServerVoteHistory {
     /// The final votes, sorted by term.
-    cast: Past<Vote>,
+    cast: SegmentedVec<RecordedVote>,
     /// The votes that a crash may still undo, oldest first. Usually empty.
-    pending: Vec<Vote>,
+    pending: Vec<RecordedVote>,
     /// The last durable write at the previous check. Pending votes can't become final before the next one.
-    synced: Token,
+    synced: WriteToken,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Vote {
+struct RecordedVote {
     term: Term,
     candidate: ServerId,
     event: EventId,
 }
 
-impl OneVote {
+impl OneVoteChecker {
     /// Whether the server has a pending vote that a disk write may have made final since the last check.
     pub(super) fn is_pending(&self, id: ServerId, server: &Server) -> bool {
-        let Votes { pending, synced, .. } = &self.votes[id.slot()];
+        let ServerVoteHistory { pending, synced, .. } = &self.votes[id.slot()];
         !pending.is_empty() && *synced != server.synced()
     }
 
-    pub(super) fn look(&mut self, look: &Look) -> Option<Finding> {
-        let Votes { cast, pending, synced } = &mut self.votes[look.id.slot()];
+    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+        let ServerVoteHistory { cast, pending, synced } = &mut self.votes[look.id.slot()];
         *synced = look.server.synced();
-        if look.reborn {
+        if look.restarted {
             pending.clear();
         }
 
         // Compare the current vote with any earlier vote in the same term.
         let finding = look.now.voted_for.and_then(|candidate| {
-            let vote = Vote { term: look.now.term, candidate, event: look.event };
+            let vote = RecordedVote { term: look.now.term, candidate, event: look.event };
             let bound = pending.iter().rfind(|bound| bound.term == vote.term);
             match bound.or_else(|| cast.find(vote.term, |vote| vote.term)) {
                 None => {
                     pending.push(vote);
                     None
                 }
-                Some(bound) => (bound.candidate != candidate).then(|| bound.contradicts(vote, look.id)),
+                Some(bound) => {
+                    (bound.candidate != candidate).then(|| bound.double_vote_finding(vote, look.id))
+                }
             }
         });
 
@@ -72,7 +74,7 @@ impl OneVote {
     }
 }
 
-impl Vote {
+impl RecordedVote {
     /// Whether the vote must survive a crash, because it is on disk or has been sent.
     fn is_final(&self, server: &Server) -> bool {
         let on_disk = server.disk.durable.hard;
@@ -82,8 +84,8 @@ impl Vote {
 
         let id = server.node.id();
         let tells = |message: &Message| match message.body {
-            Body::RequestVote { .. } => self.candidate == id,
-            Body::RequestVoteReply { granted, .. } => granted && message.to == self.candidate,
+            MessageBody::RequestVote { .. } => self.candidate == id,
+            MessageBody::RequestVoteReply { granted, .. } => granted && message.to == self.candidate,
             _ => false,
         };
         let waits = |message: &Message| message.term == self.term && tells(message);
@@ -96,7 +98,7 @@ impl Vote {
     }
 
     #[cold]
-    fn contradicts(&self, other: Vote, id: ServerId) -> Finding {
+    fn double_vote_finding(&self, other: RecordedVote, id: ServerId) -> PropertyFinding {
         let (term, first, second) = (self.term, self.candidate, other.candidate);
         let itself = match id {
             _ if id == first => "first",
@@ -104,8 +106,8 @@ impl Vote {
             _ => "neither",
         };
         let sentence = say!("property-two-votes", server = id, term, first, second, itself);
-        Finding::new([id, first, second], sentence)
-            .since([self.event])
+        PropertyFinding::new([id, first, second], sentence)
+            .caused_by([self.event])
             .value(say!("property-fact-term"), term)
             .value(say!("property-fact-first-vote"), first)
             .value(say!("property-fact-second-vote"), second)

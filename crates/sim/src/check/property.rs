@@ -1,6 +1,6 @@
 //! The list of checked properties, with their names and descriptions.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -47,7 +47,7 @@ impl Property {
         match self {
             Property::ElectionSafety | Property::StateMachineSafety => true,
             // The recovery time of a user's own server depends on timers that the options don't describe.
-            Property::Liveness => world.guest_seats().is_empty(),
+            Property::Liveness => world.guest_ids().is_empty(),
             _ => !world.is_black_box(),
         }
     }
@@ -86,13 +86,13 @@ impl Property {
 
     /// Returns the property's translatable name.
     #[must_use]
-    pub fn name(self) -> Said {
+    pub fn name(self) -> LocalizedText {
         say!("property-title", property = self.word())
     }
 
     /// The property in one sentence.
     #[must_use]
-    pub fn sentence(self) -> Said {
+    pub fn sentence(self) -> LocalizedText {
         say!("property-sentence", property = self.word())
     }
 }

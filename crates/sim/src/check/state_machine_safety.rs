@@ -1,28 +1,28 @@
 //! State Machine Safety (Figure 3, §5.4.3): if a server has applied a log entry at a given index to its
 //! state machine, no other server will ever apply a different log entry for the same index.
 
-use super::Finding;
-use super::past::Past;
-use super::step_view::Look;
-use super::violation::{self, same};
+use super::PropertyFinding;
+use super::segmented_vec::SegmentedVec;
+use super::step_view::StepView;
+use super::violation::{self, same_payload};
 use crate::i18n::say;
 use crate::raft::{Entry, Index, MAX_SERVERS, ReportedTerm, ServerId};
 use crate::sim::{Digest, EventId};
 
 /// Remembers the first entry applied at each index, and a digest of each snapshot.
 #[derive(Clone, Debug, Default)]
-pub(super) struct StateMachineSafety {
+pub(super) struct StateMachineSafetyChecker {
     /// The first entry applied at each log index.
-    applied: Past<Applied>,
+    applied: SegmentedVec<FirstAppliedEntry>,
     /// Sorted by the last index that each snapshot covers.
-    snapshots: Past<Held>,
+    snapshots: SegmentedVec<SnapshotFingerprint>,
     /// For each server, the index of the last snapshot checked.
     looked: [Index; MAX_SERVERS as usize],
 }
 
 /// An entry, and the server that applied it first.
 #[derive(Clone, Debug)]
-struct Applied {
+struct FirstAppliedEntry {
     entry: Entry,
     by: ServerId,
     event: EventId,
@@ -30,35 +30,43 @@ struct Applied {
 
 /// The digest of the first snapshot at an index, and the server that had it.
 #[derive(Clone, Copy, Debug)]
-struct Held {
+struct SnapshotFingerprint {
     index: Index,
     digest: Digest,
     by: ServerId,
     event: EventId,
 }
 
-impl StateMachineSafety {
-    pub(super) fn look(&mut self, look: &Look) -> Option<Finding> {
-        let found =
-            if look.now.applied > look.before.applied || look.reborn { self.compare(look) } else { None };
-        found.or_else(|| self.look_at_snapshot(look))
+impl StateMachineSafetyChecker {
+    pub(super) fn check(&mut self, look: &StepView) -> Option<PropertyFinding> {
+        let found = if look.now.applied > look.before.applied || look.restarted {
+            self.check_applied(look)
+        } else {
+            None
+        };
+        found.or_else(|| self.check_snapshot(look))
     }
 
-    fn compare(&mut self, look: &Look) -> Option<Finding> {
+    fn check_applied(&mut self, look: &StepView) -> Option<PropertyFinding> {
         let log = look.node.log();
         // A restarted server applies its log again, starting after its snapshot.
-        let from = if look.reborn { log.base_index() } else { look.before.applied.max(log.base_index()) };
+        let from = if look.restarted { log.base_index() } else { look.before.applied.max(log.base_index()) };
 
         for index in (from.0 + 1..=look.now.applied.0).map(Index) {
             let Some(entry) = log.get(index) else { continue };
             match self.applied.get(index.0) {
                 Some(first)
-                    if first.entry.term != entry.term || !same(&first.entry.payload, &entry.payload) =>
+                    if first.entry.term != entry.term
+                        || !same_payload(&first.entry.payload, &entry.payload) =>
                 {
-                    return Some(first.differs(index, entry, look.id));
+                    return Some(first.mismatch_finding(index, entry, look.id));
                 }
                 None if index.0 == self.applied.len() + 1 => {
-                    self.applied.push(Applied { entry: entry.clone(), by: look.id, event: look.event });
+                    self.applied.push(FirstAppliedEntry {
+                        entry: entry.clone(),
+                        by: look.id,
+                        event: look.event,
+                    });
                 }
                 _ => {}
             }
@@ -67,7 +75,7 @@ impl StateMachineSafety {
     }
 
     /// Checks that snapshots at the same index have the same contents.
-    fn look_at_snapshot(&mut self, look: &Look) -> Option<Finding> {
+    fn check_snapshot(&mut self, look: &StepView) -> Option<PropertyFinding> {
         let looked = &mut self.looked[look.id.slot()];
         if look.now.base == *looked {
             return None;
@@ -80,26 +88,26 @@ impl StateMachineSafety {
         let index = snapshot.index;
 
         let Some(first) = self.snapshots.find(index, |held| held.index) else {
-            self.snapshots.insert(Held { index, digest, by: id, event }, |held| held.index);
+            self.snapshots.insert(SnapshotFingerprint { index, digest, by: id, event }, |held| held.index);
             return None;
         };
 
-        let Held { by, digest: known, event, .. } = *first;
+        let SnapshotFingerprint { by, digest: known, event, .. } = *first;
         (known != digest).then(|| {
             let sentence = say!("property-snapshots-differ", first = by, second = id, index, same = by == id);
-            let finding = Finding::new([by, id], sentence).at(index).since([event]);
+            let finding = PropertyFinding::new([by, id], sentence).at(index).caused_by([event]);
             let label = |server| say!("property-fact-fingerprint", server);
             finding.value(label(by), known.to_string()).value(label(id), digest.to_string())
         })
     }
 }
 
-impl Applied {
+impl FirstAppliedEntry {
     #[cold]
-    fn differs(&self, index: Index, entry: &Entry, id: ServerId) -> Finding {
-        let Applied { entry: first, by, event } = self;
+    fn mismatch_finding(&self, index: Index, entry: &Entry, id: ServerId) -> PropertyFinding {
+        let FirstAppliedEntry { entry: first, by, event } = self;
         let (one, other) = (first.term, entry.term);
-        let finding = |sentence| Finding::new([*by, id], sentence).at(index).since([*event]);
+        let finding = |sentence| PropertyFinding::new([*by, id], sentence).at(index).caused_by([*event]);
 
         // Term 0 marks an entry of a black-box server, whose terms are unknown.
         if ReportedTerm::of(one) == ReportedTerm::Unknown {
@@ -123,6 +131,8 @@ impl Applied {
             equal = one == other
         );
         let label = |server| say!("property-fact-applied", server);
-        finding(sentence).value(label(*by), violation::entry(first)).value(label(id), violation::entry(entry))
+        finding(sentence)
+            .value(label(*by), violation::describe_entry(first))
+            .value(label(id), violation::describe_entry(entry))
     }
 }

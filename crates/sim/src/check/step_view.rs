@@ -5,7 +5,7 @@ use crate::sim::{EventId, Server, World};
 
 /// The fields of a server that the checker compares to detect what a step changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Known {
+pub(super) struct TrackedServerState {
     pub(super) up: bool,
     pub(super) role: RoleName,
     pub(super) term: Term,
@@ -20,10 +20,10 @@ pub(super) struct Known {
     pub(super) configuration: Configuration,
 }
 
-impl Known {
-    pub(super) fn of(server: &Server) -> Known {
+impl TrackedServerState {
+    pub(super) fn of(server: &Server) -> TrackedServerState {
         let node = &server.node;
-        Known {
+        TrackedServerState {
             up: server.up,
             role: node.role().name(),
             term: node.term(),
@@ -44,21 +44,21 @@ impl Known {
 }
 
 /// One server's state before and after a step.
-pub(super) struct Look<'a> {
+pub(super) struct StepView<'a> {
     pub(super) world: &'a World,
     pub(super) event: EventId,
     pub(super) server: &'a Server,
     pub(super) node: &'a Node,
     pub(super) id: ServerId,
-    pub(super) now: Known,
-    pub(super) before: Known,
+    pub(super) now: TrackedServerState,
+    pub(super) before: TrackedServerState,
     /// The first log index that the step wrote, if any.
     pub(super) log_from: Option<Index>,
     /// Whether the server booted or restarted in this step.
-    pub(super) reborn: bool,
+    pub(super) restarted: bool,
 }
 
-impl Look<'_> {
+impl StepView<'_> {
     /// Whether the server is a leader after the step.
     pub(super) fn leads(&self) -> bool {
         self.now.leads()
@@ -66,18 +66,18 @@ impl Look<'_> {
 
     /// Whether the server became the leader of its current term in this step.
     pub(super) fn newly_leads(&self) -> bool {
-        let led = self.before.leads() && self.before.term == self.now.term && !self.reborn;
+        let led = self.before.leads() && self.before.term == self.now.term && !self.restarted;
         self.leads() && !led
     }
 
     /// Whether the server was a leader before the step too. For a new term's leader, this means that it
     /// failed to step down (§5.1).
     pub(super) fn took_over(&self) -> bool {
-        self.same_life() && self.before.leads()
+        self.kept_running() && self.before.leads()
     }
 
     /// Whether the server was up before and after the step, without a restart.
-    pub(super) fn same_life(&self) -> bool {
-        self.before.up && self.now.up && !self.reborn
+    pub(super) fn kept_running(&self) -> bool {
+        self.before.up && self.now.up && !self.restarted
     }
 }

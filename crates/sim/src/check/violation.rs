@@ -1,8 +1,8 @@
 //! The report of a violated property, with the servers, values and events involved.
 
 use super::Property;
-use crate::i18n::{Arg, Said, say};
-use crate::kv::Command;
+use crate::i18n::{LocalizedText, TextArgument, say};
+use crate::kv::KvCommand;
 use crate::raft::{Entry, Index, Log, Payload, ServerId, ServerSet};
 use crate::sim::EventId;
 use serde::{Serialize, Serializer};
@@ -26,67 +26,74 @@ pub struct Violation {
     /// The log index involved, if any.
     pub index: Option<Index>,
     /// The values that show the violation.
-    pub values: Vec<Fact>,
+    pub values: Vec<ViolationDetail>,
     /// The events that led to the violation, in order, ending with `event`.
     pub events: Vec<EventId>,
     /// What is wrong, in one sentence.
-    pub sentence: Said,
+    pub sentence: LocalizedText,
 }
 
 /// A labelled value in the report of a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Fact {
+pub struct ViolationDetail {
     /// The label, such as `S1's entry 2`.
     #[serde(serialize_with = "written")]
-    pub label: Arg,
+    pub label: TextArgument,
     /// The value, such as `term 3, x = 1`.
     #[serde(serialize_with = "written")]
-    pub text: Arg,
+    pub text: TextArgument,
 }
 
-fn written<S: Serializer>(arg: &Arg, serializer: S) -> Result<S::Ok, S::Error> {
+fn written<S: Serializer>(arg: &TextArgument, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(arg)
 }
 
 /// A violation that has no property, event or time yet. Boxed, so that the usual `None` is cheap to return.
 #[derive(Debug)]
-pub(super) struct Finding(Box<Found>);
+pub(super) struct PropertyFinding(Box<PropertyFindingData>);
 
 #[derive(Debug)]
-struct Found {
+struct PropertyFindingData {
     servers: ServerSet,
     index: Option<Index>,
-    values: Vec<Fact>,
+    values: Vec<ViolationDetail>,
     events: Vec<EventId>,
-    sentence: Said,
+    sentence: LocalizedText,
 }
 
-impl Finding {
-    pub(super) fn new(servers: impl IntoIterator<Item = ServerId>, sentence: Said) -> Finding {
+impl PropertyFinding {
+    pub(super) fn new(
+        servers: impl IntoIterator<Item = ServerId>,
+        sentence: LocalizedText,
+    ) -> PropertyFinding {
         let servers = servers.into_iter().collect();
         let (values, events) = (Vec::new(), Vec::new());
-        Finding(Box::new(Found { servers, index: None, values, events, sentence }))
+        PropertyFinding(Box::new(PropertyFindingData { servers, index: None, values, events, sentence }))
     }
 
-    pub(super) fn at(mut self, index: Index) -> Finding {
+    pub(super) fn at(mut self, index: Index) -> PropertyFinding {
         self.0.index = Some(index);
         self
     }
 
-    pub(super) fn value(mut self, label: impl Into<Arg>, text: impl Into<Arg>) -> Finding {
-        self.0.values.push(Fact { label: label.into(), text: text.into() });
+    pub(super) fn value(
+        mut self,
+        label: impl Into<TextArgument>,
+        text: impl Into<TextArgument>,
+    ) -> PropertyFinding {
+        self.0.values.push(ViolationDetail { label: label.into(), text: text.into() });
         self
     }
 
     /// Adds events that contributed to the violation.
-    pub(super) fn since(mut self, event: impl IntoIterator<Item = EventId>) -> Finding {
+    pub(super) fn caused_by(mut self, event: impl IntoIterator<Item = EventId>) -> PropertyFinding {
         self.0.events.extend(event);
         self
     }
 
-    pub(super) fn dated(self, property: Property, event: EventId, at_us: u64) -> Violation {
-        let Found { servers, index, values, mut events, sentence } = *self.0;
+    pub(super) fn into_violation(self, property: Property, event: EventId, at_us: u64) -> Violation {
+        let PropertyFindingData { servers, index, values, mut events, sentence } = *self.0;
 
         // Facts of the initial state have no event to cite.
         events.retain(|event| *event != START);
@@ -100,7 +107,7 @@ impl Finding {
 }
 
 /// Whether two payloads are equal. Compares pointers first, since servers usually share a command's bytes.
-pub(super) fn same(one: &Payload, other: &Payload) -> bool {
+pub(super) fn same_payload(one: &Payload, other: &Payload) -> bool {
     match (one, other) {
         (Payload::Command(one), Payload::Command(other)) => Arc::ptr_eq(one, other) || one == other,
         _ => one == other,
@@ -108,16 +115,16 @@ pub(super) fn same(one: &Payload, other: &Payload) -> bool {
 }
 
 /// Describes an entry's term and content.
-pub(super) fn entry(entry: &Entry) -> Said {
-    say!("property-entry", term = entry.term, content = payload(&entry.payload))
+pub(super) fn describe_entry(entry: &Entry) -> LocalizedText {
+    say!("property-entry", term = entry.term, content = describe_payload(&entry.payload))
 }
 
 /// Describes an entry's content.
-pub(super) fn payload(payload: &Payload) -> Arg {
+pub(super) fn describe_payload(payload: &Payload) -> TextArgument {
     match payload {
         Payload::Noop => say!("property-noop").into(),
         Payload::Configuration(configuration) => (*configuration).into(),
-        Payload::Command(bytes) => match Command::decode(bytes) {
+        Payload::Command(bytes) => match KvCommand::decode(bytes) {
             Some(command) => (&command.op).into(),
             None => say!("property-no-command").into(),
         },
@@ -125,9 +132,9 @@ pub(super) fn payload(payload: &Payload) -> Arg {
 }
 
 /// Describes the entry at `index`, or says that it is compacted or beyond the log's end.
-pub(super) fn stands_at(log: &Log, index: Index) -> Said {
+pub(super) fn describe_log_at(log: &Log, index: Index) -> LocalizedText {
     match log.get(index) {
-        Some(there) => entry(there),
+        Some(there) => describe_entry(there),
         None if index == log.base_index() && index > Index(0) => {
             say!("property-end-of-snapshot", term = log.term_at(index).unwrap_or_default())
         }
@@ -137,11 +144,11 @@ pub(super) fn stands_at(log: &Log, index: Index) -> Said {
 }
 
 /// Returns the label for a value stored on `server`.
-pub(super) fn on(server: ServerId) -> Said {
+pub(super) fn server_label(server: ServerId) -> LocalizedText {
     say!("property-fact-on", server)
 }
 
 /// The label of the configuration that a server uses.
-pub(super) fn uses(server: ServerId) -> Said {
+pub(super) fn configuration_label(server: ServerId) -> LocalizedText {
     say!("property-fact-uses", server)
 }

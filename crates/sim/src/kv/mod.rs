@@ -3,12 +3,15 @@
 
 mod store;
 
-pub use store::{Applied, Session, Store};
+pub use store::{ApplyResult, ClientSession, KvStore};
 
-use crate::i18n::{Arg, say};
+use crate::i18n::{TextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::kv::*;
 
 /// The longest key or value, in bytes.
 pub const TEXT_MAX: usize = 4096;
@@ -75,7 +78,7 @@ pub enum Op {
 
 /// A client's request, as stored in a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Command {
+pub struct KvCommand {
     /// The client's number, or 0 for manual proposals and entries of the initial state.
     pub client: u8,
     /// The request's serial number, which a retry reuses.
@@ -89,7 +92,7 @@ pub struct Command {
 /// The store's response to a command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Output {
+pub enum KvOutput {
     /// The operation succeeded, and returns no value.
     Done,
     /// The value of the key, or none.
@@ -153,16 +156,16 @@ impl fmt::Display for Op {
     }
 }
 
-impl fmt::Display for Output {
+impl fmt::Display for KvOutput {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Output::Done | Output::Cas { swapped: true, .. } => f.write_str("OK"),
-            Output::Value(Some(value)) => f.write_str(value),
-            Output::Value(None) => say!("kv-nothing").fmt(f),
-            Output::Cas { was: Some(was), .. } => say!("kv-not-changed", was = was.as_str()).fmt(f),
-            Output::Cas { was: None, .. } => say!("kv-not-changed-nothing").fmt(f),
-            Output::NoSession => say!("kv-no-session").fmt(f),
-            Output::Outdated => say!("kv-outdated").fmt(f),
+            KvOutput::Done | KvOutput::Cas { swapped: true, .. } => f.write_str("OK"),
+            KvOutput::Value(Some(value)) => f.write_str(value),
+            KvOutput::Value(None) => say!("kv-nothing").fmt(f),
+            KvOutput::Cas { was: Some(was), .. } => say!("kv-not-changed", was = was.as_str()).fmt(f),
+            KvOutput::Cas { was: None, .. } => say!("kv-not-changed-nothing").fmt(f),
+            KvOutput::NoSession => say!("kv-no-session").fmt(f),
+            KvOutput::Outdated => say!("kv-outdated").fmt(f),
         }
     }
 }
@@ -207,27 +210,27 @@ impl Op {
     }
 }
 
-impl Output {
+impl KvOutput {
     /// Prepares `text`, which is this output written out or shortened, for a sentence: in quotes, unless there is no value.
     #[must_use]
     pub fn in_sentence(&self, text: String) -> String {
-        if *self == Output::Value(None) { say!("property-nothing") } else { say!("quoted", text) }.into()
+        if *self == KvOutput::Value(None) { say!("property-nothing") } else { say!("quoted", text) }.into()
     }
 }
 
-impl From<&Op> for Arg {
-    fn from(op: &Op) -> Arg {
-        Arg::Name(op.in_sentence(op.as_typed()))
+impl From<&Op> for TextArgument {
+    fn from(op: &Op) -> TextArgument {
+        TextArgument::Name(op.in_sentence(op.as_typed()))
     }
 }
 
-impl From<&Output> for Arg {
-    fn from(output: &Output) -> Arg {
-        Arg::Name(output.to_string())
+impl From<&KvOutput> for TextArgument {
+    fn from(output: &KvOutput) -> TextArgument {
+        TextArgument::Name(output.to_string())
     }
 }
 
-impl Command {
+impl KvCommand {
     /// Encodes the command for the log: kind, client, serial number, then length-prefixed strings. The
     /// encoding is frozen, since digests depend on it.
     #[must_use]
@@ -261,15 +264,15 @@ impl Command {
 
     /// Decodes a command. Returns `None` if the bytes are not a valid one.
     #[must_use]
-    pub fn decode(bytes: &[u8]) -> Option<Command> {
-        let mut rest = Reader(bytes);
+    pub fn decode(bytes: &[u8]) -> Option<KvCommand> {
+        let mut rest = CommandDecoder(bytes);
         let [kind, client] = *rest.take(2)? else { return None };
         let serial = rest.number()?;
         let (kind, session) = (kind & !IN_SESSION, kind & IN_SESSION != 0);
 
         if kind == 9 {
             let life = rest.number()?;
-            return rest.0.is_empty().then_some(Command {
+            return rest.0.is_empty().then_some(KvCommand {
                 client,
                 serial,
                 session,
@@ -293,16 +296,16 @@ impl Command {
             8 => Op::Increment { key: text()? },
             _ => return None,
         };
-        rest.0.is_empty().then_some(Command { client, serial, session, op })
+        rest.0.is_empty().then_some(KvCommand { client, serial, session, op })
     }
 }
 
 /// The bit of the kind byte that marks a command as part of a session.
 const IN_SESSION: u8 = 0x80;
 
-struct Reader<'a>(&'a [u8]);
+struct CommandDecoder<'a>(&'a [u8]);
 
-impl<'a> Reader<'a> {
+impl<'a> CommandDecoder<'a> {
     fn take(&mut self, count: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(count)?;
         self.0 = rest;
@@ -346,13 +349,13 @@ mod tests {
     proptest! {
         #[test]
         fn a_command_survives_its_bytes(client: u8, serial: u32, session: bool, op in op()) {
-            let command = Command { client, serial, session, op };
-            prop_assert_eq!(Command::decode(&command.encode()), Some(command));
+            let command = KvCommand { client, serial, session, op };
+            prop_assert_eq!(KvCommand::decode(&command.encode()), Some(command));
         }
 
         #[test]
         fn bytes_that_are_no_command_are_refused_and_never_panic(bytes in proptest::collection::vec(prop_oneof![0..10u8, Just(0x89)], 0..40)) {
-            if let Some(command) = Command::decode(&bytes) {
+            if let Some(command) = KvCommand::decode(&bytes) {
                 prop_assert_eq!(&command.encode()[..], &bytes[..]);
             }
         }
@@ -364,13 +367,13 @@ mod tests {
         let ops = [Op::put("x", "1"), Op::get("x"), cas, Op::Set { value: "5".into() }];
         assert_eq!(ops.each_ref().map(Op::as_typed), ["x = 1", "get x", "cas x - 2", "set 5"]);
         assert_eq!(ops.each_ref().map(Op::to_string), ["x←1", "x?", "x:∅→2", "←5"]);
-        let said = |output: Output| output.in_sentence(output.to_string());
-        assert_eq!([Output::Value(None), Output::Done].map(said), ["nothing", "‘OK’"]);
+        let said = |output: KvOutput| output.in_sentence(output.to_string());
+        assert_eq!([KvOutput::Value(None), KvOutput::Done].map(said), ["nothing", "‘OK’"]);
     }
 
     #[test]
     fn the_encoding_is_frozen() {
-        let command = Command {
+        let command = KvCommand {
             client: 1,
             serial: 2,
             session: false,
@@ -382,7 +385,7 @@ mod tests {
     #[test]
     fn the_store_does_what_each_operation_says() {
         let text = |s: &str| s.to_string();
-        let mut store = Store::default();
+        let mut store = KvStore::default();
         let mut apply = |op| store.carry_out(&op).to_string();
         assert_eq!(apply(Op::Get { key: text("x") }), "(nothing)");
         assert_eq!(apply(Op::Put { key: text("x"), value: text("1") }), "OK");

@@ -1,6 +1,6 @@
 //! The state machine of one server: a table, and the sessions of the clients.
 
-use super::{Command, Op, Output};
+use super::{KvCommand, KvOutput, Op};
 use crate::collections::Map;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -8,21 +8,21 @@ use std::sync::Arc;
 
 /// One server's key-value state machine. Clones are cheap, since the tables are copied on write.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Store {
+pub struct KvStore {
     table: Arc<BTreeMap<String, String>>,
     submitted: u32,
     /// The sessions, keyed by client number.
-    sessions: Arc<Map<u8, Session>>,
+    sessions: Arc<Map<u8, ClientSession>>,
 }
 
 /// A client's session, which keeps its commands from taking effect twice (D6.3). A client has one pending
 /// command at a time, so only the last response is cached.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Session {
+pub struct ClientSession {
     /// The serial number of the client's last command.
     pub serial: u32,
     /// The response to the last command.
-    pub output: Output,
+    pub output: KvOutput,
     /// The log index of the last command.
     pub used: u64,
     /// The session expires after this many entries without a command from the client. 0 means never.
@@ -34,14 +34,14 @@ pub struct Session {
 
 /// The result of applying a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Applied {
+pub struct ApplyResult {
     /// The response for the client.
-    pub output: Output,
+    pub output: KvOutput,
     /// Whether the command was executed, rather than rejected or answered from the session's cache.
     pub carried_out: bool,
 }
 
-impl Store {
+impl KvStore {
     /// The value of a key.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&str> {
@@ -61,7 +61,7 @@ impl Store {
 
     /// Returns all sessions, including expired ones, keyed by client number.
     #[must_use]
-    pub fn sessions(&self) -> &Map<u8, Session> {
+    pub fn sessions(&self) -> &Map<u8, ClientSession> {
         &self.sessions
     }
 
@@ -73,68 +73,74 @@ impl Store {
 
     /// Decodes a snapshot. Returns `None` if the bytes are not a valid store.
     #[must_use]
-    pub fn decode(bytes: &[u8]) -> Option<Store> {
+    pub fn decode(bytes: &[u8]) -> Option<KvStore> {
         serde_json::from_str(std::str::from_utf8(bytes).ok()?).ok()
     }
 
     /// This store as if no client had ever opened a session.
     #[must_use]
-    pub fn without_sessions(self) -> Store {
-        Store { sessions: Arc::default(), ..self }
+    pub fn without_sessions(self) -> KvStore {
+        KvStore { sessions: Arc::default(), ..self }
     }
 
     /// Applies the command at log index `index`. Sessions filter duplicates only if `once` is true.
     ///
     /// The same commands in the same order give the same store on every server, because even session expiry
     /// depends only on the log (D6.3).
-    pub fn apply(&mut self, index: u64, command: &Command, once: bool) -> Applied {
+    pub fn apply(&mut self, index: u64, command: &KvCommand, once: bool) -> ApplyResult {
         self.end_sessions(index);
 
-        let Command { client, serial, session, op } = command;
+        let KvCommand { client, serial, session, op } = command;
         if let Op::Register { life } = *op {
-            let new = Session { serial: *serial, output: Output::Done, used: index, life, ended: false };
+            let new =
+                ClientSession { serial: *serial, output: KvOutput::Done, used: index, life, ended: false };
             // A delayed registration must not reset the session to an earlier serial number.
             if self.sessions.get(client).is_none_or(|known| known.serial < *serial) {
                 Arc::make_mut(&mut self.sessions).insert(*client, new);
             }
-            return Applied { output: Output::Done, carried_out: false };
+            return ApplyResult { output: KvOutput::Done, carried_out: false };
         }
 
         if !*session || !once {
-            return Applied { output: self.carry_out(op), carried_out: true };
+            return ApplyResult { output: self.carry_out(op), carried_out: true };
         }
 
         let output = match self.sessions.get(client) {
-            None => Output::NoSession,
-            Some(known) if known.serial > *serial => Output::Outdated,
-            Some(known) if known.ended => Output::NoSession,
+            None => KvOutput::NoSession,
+            Some(known) if known.serial > *serial => KvOutput::Outdated,
+            Some(known) if known.ended => KvOutput::NoSession,
             Some(known) if known.serial == *serial => known.output.clone(),
-            Some(&Session { life, .. }) => {
+            Some(&ClientSession { life, .. }) => {
                 let output = self.carry_out(op);
-                let new =
-                    Session { serial: *serial, output: output.clone(), used: index, life, ended: false };
+                let new = ClientSession {
+                    serial: *serial,
+                    output: output.clone(),
+                    used: index,
+                    life,
+                    ended: false,
+                };
                 Arc::make_mut(&mut self.sessions).insert(*client, new);
-                return Applied { output, carried_out: true };
+                return ApplyResult { output, carried_out: true };
             }
         };
-        Applied { output, carried_out: false }
+        ApplyResult { output, carried_out: false }
     }
 
     fn end_sessions(&mut self, index: u64) {
-        let ends = |session: &Session| {
+        let ends = |session: &ClientSession| {
             !session.ended && session.life > 0 && index - session.used > u64::from(session.life)
         };
         if self.sessions.values().any(ends) {
             for session in Arc::make_mut(&mut self.sessions).values_mut().filter(|session| ends(session)) {
-                (session.ended, session.output) = (true, Output::Done);
+                (session.ended, session.output) = (true, KvOutput::Done);
             }
         }
     }
 
     /// Executes an operation without checking any session.
-    pub fn carry_out(&mut self, op: &Op) -> Output {
+    pub fn carry_out(&mut self, op: &Op) -> KvOutput {
         match op {
-            Op::Get { key } => return Output::Value(self.table.get(key).cloned()),
+            Op::Get { key } => return KvOutput::Value(self.table.get(key).cloned()),
             Op::Put { key, value } => match self.table_mut().get_mut(key) {
                 Some(old) => old.clone_from(value),
                 None => drop(self.table_mut().insert(key.clone(), value.clone())),
@@ -149,7 +155,7 @@ impl Store {
                 if swapped {
                     self.table_mut().insert(key.clone(), value.clone());
                 }
-                return Output::Cas { swapped, was };
+                return KvOutput::Cas { swapped, was };
             }
             Op::Set { value } => {
                 self.table_mut().insert(String::new(), value.clone());
@@ -159,11 +165,11 @@ impl Store {
                 let number = self.get(key).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
                 let value = number.wrapping_add(1).to_string();
                 self.table_mut().insert(key.clone(), value.clone());
-                return Output::Value(Some(value));
+                return KvOutput::Value(Some(value));
             }
             Op::Register { .. } => {}
         }
-        Output::Done
+        KvOutput::Done
     }
 
     fn table_mut(&mut self) -> &mut BTreeMap<String, String> {
@@ -175,81 +181,81 @@ impl Store {
 mod tests {
     use super::*;
 
-    fn command(serial: u32, op: Op) -> Command {
-        Command { client: 1, serial, session: true, op }
+    fn command(serial: u32, op: Op) -> KvCommand {
+        KvCommand { client: 1, serial, session: true, op }
     }
 
-    fn increment(serial: u32) -> Command {
+    fn increment(serial: u32) -> KvCommand {
         command(serial, Op::Increment { key: "n".into() })
     }
 
     #[test]
     fn a_command_that_comes_twice_is_applied_once_and_answered_the_same() {
-        let mut store = Store::default();
-        assert_eq!(store.apply(1, &increment(1), true).output, Output::NoSession);
+        let mut store = KvStore::default();
+        assert_eq!(store.apply(1, &increment(1), true).output, KvOutput::NoSession);
         store.apply(2, &command(2, Op::Register { life: 0 }), true);
-        let one = Output::Value(Some("1".into()));
+        let one = KvOutput::Value(Some("1".into()));
         assert_eq!(store.apply(3, &increment(3), true).output, one);
         assert_eq!(store.apply(4, &increment(3), true).output, one);
         assert_eq!(store.get("n"), Some("1"));
-        assert_eq!(store.apply(5, &increment(4), true).output, Output::Value(Some("2".into())));
-        assert_eq!(store.apply(6, &increment(3), true).output, Output::Outdated);
+        assert_eq!(store.apply(5, &increment(4), true).output, KvOutput::Value(Some("2".into())));
+        assert_eq!(store.apply(6, &increment(3), true).output, KvOutput::Outdated);
         assert_eq!(
             store.apply(7, &increment(4), false).output,
-            Output::Value(Some("3".into())),
+            KvOutput::Value(Some("3".into())),
             "sessions unheeded"
         );
     }
 
     #[test]
     fn a_session_ends_after_its_life_in_entries_and_is_opened_anew_behind_what_went_before() {
-        let mut store = Store::default();
+        let mut store = KvStore::default();
         store.apply(1, &command(1, Op::Register { life: 3 }), true);
         store.apply(2, &increment(2), true);
         assert_eq!(
             store.apply(5, &increment(3), true).output,
-            Output::Value(Some("2".into())),
+            KvOutput::Value(Some("2".into())),
             "3 entries later"
         );
-        assert_eq!(store.apply(9, &increment(4), true).output, Output::NoSession, "4 entries later");
+        assert_eq!(store.apply(9, &increment(4), true).output, KvOutput::NoSession, "4 entries later");
         store.apply(10, &command(5, Op::Register { life: 3 }), true);
         assert_eq!(
             store.apply(11, &increment(4), true).output,
-            Output::Outdated,
+            KvOutput::Outdated,
             "an old one that comes late"
         );
-        assert_eq!(store.apply(12, &increment(6), true).output, Output::Value(Some("3".into())));
+        assert_eq!(store.apply(12, &increment(6), true).output, KvOutput::Value(Some("3".into())));
     }
 
     #[test]
     fn late_copies_of_a_registration_and_a_command_wake_no_session_that_has_ended() {
-        let mut store = Store::default();
+        let mut store = KvStore::default();
         let register = command(1, Op::Register { life: 3 });
         store.apply(1, &register, true);
         store.apply(2, &increment(2), true);
-        assert_eq!(store.apply(9, &increment(2), true).output, Output::NoSession);
+        assert_eq!(store.apply(9, &increment(2), true).output, KvOutput::NoSession);
         store.apply(10, &register, true);
-        assert_eq!(store.apply(11, &increment(2), true).output, Output::NoSession);
+        assert_eq!(store.apply(11, &increment(2), true).output, KvOutput::NoSession);
         assert_eq!(store.get("n"), Some("1"), "it took effect once, long ago");
     }
 
     #[test]
     fn an_old_registration_that_comes_late_changes_nothing() {
-        let mut store = Store::default();
+        let mut store = KvStore::default();
         store.apply(1, &command(1, Op::Register { life: 0 }), true);
         store.apply(2, &increment(2), true);
         store.apply(3, &command(1, Op::Register { life: 0 }), true);
-        assert_eq!(store.apply(4, &increment(2), true).output, Output::Value(Some("1".into())));
+        assert_eq!(store.apply(4, &increment(2), true).output, KvOutput::Value(Some("1".into())));
         assert_eq!(store.get("n"), Some("1"));
     }
 
     #[test]
     fn a_store_survives_its_bytes_sessions_included() {
-        let mut store = Store::default();
+        let mut store = KvStore::default();
         store.apply(1, &command(1, Op::Register { life: 9 }), true);
         store.apply(2, &command(2, Op::Put { key: "a\"\n".into(), value: "ü".into() }), true);
-        assert_eq!(Store::decode(&store.encode()), Some(store.clone()));
-        assert_eq!(Store::decode(b"{}"), None);
+        assert_eq!(KvStore::decode(&store.encode()), Some(store.clone()));
+        assert_eq!(KvStore::decode(b"{}"), None);
         assert!(store.without_sessions().sessions().is_empty());
     }
 }

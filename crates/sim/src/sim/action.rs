@@ -1,14 +1,15 @@
 //! Actions, by which a user or a script changes the simulation, and the reasons for refusing one.
 
-use super::fault::Fault;
-use super::names::{ClientId, Endpoint, PacketName};
-use super::options::{Link, Options};
-use super::presets::LinkPreset;
+use super::fault::ScheduledFault;
+use super::ids::{ClientId, Endpoint, PacketName};
+use super::link_presets::LinkPreset;
+use super::options::{LinkOptions, SimOptions};
 use super::workload::Workload;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::raft::{
-    Change, Index, MAX_SERVERS, ReadMode, Refused, Rule, Rules, ServerId, ServerSet, Timer, TimerRange,
+    ConfigChange, Index, MAX_SERVERS, ReadMode, RefusalReason, Rule, Rules, ServerId, ServerSet, Timer,
+    TimerRange,
 };
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -116,7 +117,7 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<ServerId>,
         /// The new settings.
-        link: Link,
+        link: LinkOptions,
     },
     /// Overwrites a leader's nextIndex for a follower, as far as matchIndex and its log allow. nextIndex is
     /// only a guess, so a wrong value should do no harm.
@@ -131,7 +132,7 @@ pub enum Action {
     /// Replaces the simulation's options.
     SetOptions {
         /// The complete new options.
-        options: Box<Options>,
+        options: Box<SimOptions>,
     },
     /// Changes which of Raft's rules are switched off.
     SetRules {
@@ -173,7 +174,7 @@ pub enum Action {
     /// An administrator asks the leader to change the configuration (§6).
     Change {
         /// The membership change.
-        change: Change,
+        change: ConfigChange,
         /// The server to ask. Defaults to the leader.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<ServerId>,
@@ -234,7 +235,7 @@ pub enum Action {
     /// Injects a fault periodically, starting after one period. Replaces any schedule of the same fault.
     Schedule {
         /// The fault to inject.
-        fault: Fault,
+        fault: ScheduledFault,
         /// The period in microseconds. 0 ends the schedule; faults already injected still end as planned.
         every_us: u64,
         /// How long each fault lasts, in microseconds. `None` makes it permanent.
@@ -296,7 +297,7 @@ impl Action {
             | Action::Wipe { .. }
             | Action::Mislead { .. }
             | Action::StepDown { .. }
-            | Action::Schedule { fault: Fault::Transfer, .. } => true,
+            | Action::Schedule { fault: ScheduledFault::Transfer, .. } => true,
             Action::Submit { mode, .. } | Action::Workload(Workload { mode, .. }) => {
                 mode.is_some_and(|mode| mode != ReadMode::Log)
             }
@@ -311,7 +312,7 @@ impl Action {
 /// Why an action would do nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Refusal {
+pub enum ActionRefusal {
     /// There is no such server in this cluster.
     NoSuchServer {
         /// The requested server.
@@ -404,61 +405,63 @@ pub enum Refusal {
         /// The server's id.
         server: ServerId,
         /// The server's reason.
-        why: Refused,
+        why: RefusalReason,
     },
-    /// The run is restricted to Figure 2 of the paper, which has no such thing ([`Options::paper`]).
+    /// The run is restricted to Figure 2 of the paper, which has no such thing ([`SimOptions::paper`]).
     BeyondPaper,
     /// The world is already in the requested state.
     Already,
     /// The action's arguments are invalid.
     Nonsense {
         /// What is wrong, and what to do.
-        why: Said,
+        why: LocalizedText,
     },
 }
 
-impl Refusal {
+impl ActionRefusal {
     /// Returns the reason as a clause without a full stop.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn said(&self) -> LocalizedText {
         match self {
-            Refusal::NoSuchServer { server, servers } => {
+            ActionRefusal::NoSuchServer { server, servers } => {
                 say!("cannot-no-server", server = *server, last = format!("S{servers}"))
             }
-            Refusal::Down { server } => say!("cannot-while-down", server = *server),
-            Refusal::Up { server } => say!("cannot-while-up", server = *server),
-            Refusal::Paused { server } => say!("cannot-while-paused", server = *server),
-            Refusal::NotPaused { server } => say!("cannot-resume", server = *server),
-            Refusal::NoTimer { server, timer: Timer::Election } => {
+            ActionRefusal::Down { server } => say!("cannot-while-down", server = *server),
+            ActionRefusal::Up { server } => say!("cannot-while-up", server = *server),
+            ActionRefusal::Paused { server } => say!("cannot-while-paused", server = *server),
+            ActionRefusal::NotPaused { server } => say!("cannot-resume", server = *server),
+            ActionRefusal::NoTimer { server, timer: Timer::Election } => {
                 say!("cannot-fire-election", server = *server)
             }
-            Refusal::NoTimer { server, timer: Timer::Heartbeat } => {
+            ActionRefusal::NoTimer { server, timer: Timer::Heartbeat } => {
                 say!("cannot-fire-heartbeat", server = *server)
             }
-            Refusal::NoTimer { server, .. } => say!("cannot-fire", server = *server),
-            Refusal::Follows { server } => say!("cannot-step-down", server = *server),
-            Refusal::NotLeader { server } => say!("cannot-take-command", server = *server),
-            Refusal::NothingToSend { server, peer } => {
+            ActionRefusal::NoTimer { server, .. } => say!("cannot-fire", server = *server),
+            ActionRefusal::Follows { server } => say!("cannot-step-down", server = *server),
+            ActionRefusal::NotLeader { server } => say!("cannot-take-command", server = *server),
+            ActionRefusal::NothingToSend { server, peer } => {
                 say!("cannot-send", server = *server, peer = *peer, itself = server == peer)
             }
-            Refusal::NoSuchMessage { message } => say!("cannot-no-message", message = *message),
-            Refusal::Held { message } => say!("cannot-hold", message = *message),
-            Refusal::NotHeld { message } => say!("cannot-release", message = *message),
-            Refusal::ClientLink => say!("cannot-duplicate-of-client"),
-            Refusal::ReceiverGone { receiver } => say!("cannot-receive", receiver = *receiver),
-            Refusal::SameServer { server } => say!("cannot-cut-itself", server = *server),
-            Refusal::NoLeader => say!("cannot-without-leader"),
-            Refusal::Retired { server } => say!("cannot-return", server = *server),
-            Refusal::Full => say!("cannot-add", last = format!("S{MAX_SERVERS}")),
-            Refusal::Declined { server, why } => say!("cannot-declined", server = *server, why = why.said()),
-            Refusal::BeyondPaper => say!("cannot-beyond-paper"),
-            Refusal::Already => say!("cannot-already"),
-            Refusal::Nonsense { why } => why.clone(),
+            ActionRefusal::NoSuchMessage { message } => say!("cannot-no-message", message = *message),
+            ActionRefusal::Held { message } => say!("cannot-hold", message = *message),
+            ActionRefusal::NotHeld { message } => say!("cannot-release", message = *message),
+            ActionRefusal::ClientLink => say!("cannot-duplicate-of-client"),
+            ActionRefusal::ReceiverGone { receiver } => say!("cannot-receive", receiver = *receiver),
+            ActionRefusal::SameServer { server } => say!("cannot-cut-itself", server = *server),
+            ActionRefusal::NoLeader => say!("cannot-without-leader"),
+            ActionRefusal::Retired { server } => say!("cannot-return", server = *server),
+            ActionRefusal::Full => say!("cannot-add", last = format!("S{MAX_SERVERS}")),
+            ActionRefusal::Declined { server, why } => {
+                say!("cannot-declined", server = *server, why = why.said())
+            }
+            ActionRefusal::BeyondPaper => say!("cannot-beyond-paper"),
+            ActionRefusal::Already => say!("cannot-already"),
+            ActionRefusal::Nonsense { why } => why.clone(),
         }
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for ActionRefusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.said().fmt(f)
     }

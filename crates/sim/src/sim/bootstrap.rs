@@ -1,7 +1,7 @@
 //! The initial disk contents of a new cluster. In the paper disks start empty; many systems write their first
 //! configuration there (D4.4).
 
-use crate::raft::{Configuration, Durable, Entry, Index, Payload, Term};
+use crate::raft::{Configuration, DurableState, Entry, Index, Payload, Term};
 use serde::{Deserialize, Serialize};
 
 /// What the logs of a new cluster begin with. These entries have term 1, so the first election is for term 2.
@@ -20,14 +20,14 @@ pub enum Bootstrap {
 
 impl Bootstrap {
     /// The disk of each server in a new cluster of that size, and its commitIndex.
-    pub(super) fn disk(self, servers: u8) -> (Durable, Index) {
+    pub(super) fn disk(self, servers: u8) -> (DurableState, Index) {
         let configuration = Configuration::of_first(servers);
         let (entries, committed) = match self {
             Bootstrap::Empty => (0, 0),
             Bootstrap::Configuration => (1, 0),
             Bootstrap::Members => (servers, servers),
         };
-        let mut disk = Durable::new(configuration);
+        let mut disk = DurableState::new(configuration);
         for _ in 0..entries {
             disk.log.push(Entry { term: Term(1), payload: Payload::Configuration(configuration) });
         }

@@ -2,19 +2,19 @@
 //!
 //! A plan is sampled before the run, so it is plain data. It is the same on every machine, because it uses
 //! only fixed-width integers from a specified generator. A plan cannot name messages that are not sent yet,
-//! so [`meddle`] picks those during the run.
+//! so [`perturb_message`] picks those during the run.
 
-mod all;
-mod calm;
-mod hand;
+mod adversary;
+mod extended_plan;
+mod healing;
 
-pub use all::plan_of_all;
-pub use calm::{Calm, calm, calm_majority, heals_a_majority_only, last_blow};
-pub use hand::Hand;
+pub use adversary::Adversary;
+pub use extended_plan::plan_with_extensions;
+pub use healing::{MajorityHealing, final_fault, heal_all, heal_majority, heals_a_majority_only};
 
 use super::action::Action;
-use super::options::{Link, Options};
-use super::rng::{FaultChoice, Seed, Shape, within};
+use super::options::{LinkOptions, SimOptions};
+use super::rng::{DistributionShape, FaultChoice, Seed, within};
 use super::setup::Setup;
 use super::world::World;
 use crate::kv::Op;
@@ -23,10 +23,13 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::ops::Range;
 
-/// A seeded random number generator with helpers for choosing faults.
-struct Dice(Xoshiro256PlusPlus);
+#[doc(hidden)]
+pub use crate::compat::sim_chaos::*;
 
-impl Dice {
+/// A seeded random number generator with helpers for choosing faults.
+struct FaultRng(Xoshiro256PlusPlus);
+
+impl FaultRng {
     fn between(&mut self, min: u64, max: u64) -> u64 {
         within(self.0.next_u64(), min, max)
     }
@@ -40,7 +43,7 @@ impl Dice {
     }
 
     /// Returns a random index below `length`, or `None` if `length` is 0.
-    fn below(&mut self, length: usize) -> Option<usize> {
+    fn index_below(&mut self, length: usize) -> Option<usize> {
         Some(self.between(0, length.checked_sub(1)? as u64) as usize)
     }
 
@@ -57,7 +60,7 @@ impl Dice {
 
     /// Returns a random, non-empty subset of the fault kinds. Each run omits some, since one fault can mask
     /// the bugs that another would reveal (Groce and others, Swarm Testing, 2012).
-    fn some(&mut self, kinds: Range<u64>) -> Vec<u64> {
+    fn subset(&mut self, kinds: Range<u64>) -> Vec<u64> {
         let some: Vec<u64> = kinds.clone().filter(|_| !self.one_in(3)).collect();
         if some.is_empty() { kinds.collect() } else { some }
     }
@@ -80,14 +83,15 @@ impl Dice {
 pub fn plan(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, Action)>) {
     assert!(servers <= MAX_SERVERS, "a cluster has at most {MAX_SERVERS} servers");
 
-    let dice = &mut Dice(Xoshiro256PlusPlus::seed_from_u64(seed.0));
+    let dice = &mut FaultRng(Xoshiro256PlusPlus::seed_from_u64(seed.0));
     // Prefer small clusters, where faults have an effect sooner.
     let drawn = dice.pick(&[1, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 6, 7, 8, 9]);
     let servers = if servers == 0 { drawn } else { servers };
     let setup = Setup { options: options(dice), ..Setup::new(servers, seed.0) };
 
-    let kinds = dice.some(0..20);
-    let mut plan = Plan { servers, until_us, kinds, down: [0; 9], paused: [0; 9], actions: Vec::new() };
+    let kinds = dice.subset(0..20);
+    let mut plan =
+        FaultPlanBuilder { servers, until_us, kinds, down: [0; 9], paused: [0; 9], actions: Vec::new() };
 
     // Vary the fault rate between runs, since some behaviour shows only in quiet periods.
     let pause_ms = dice.pick(&[100, 300, 300, 800, 2500]);
@@ -97,7 +101,7 @@ pub fn plan(seed: Seed, servers: u8, until_us: u64) -> (Setup, Vec<(u64, Action)
         if now_us >= until_us {
             break;
         }
-        plan.trouble(now_us, &setup, dice);
+        plan.add_fault(now_us, &setup, dice);
     }
 
     // Actions of the same moment stay in the order in which they were planned.
@@ -109,7 +113,7 @@ const fn range(min_us: u64, max_us: u64) -> TimerRange {
     TimerRange { min_us, max_us }
 }
 
-fn link(dice: &mut Dice) -> Link {
+fn link(dice: &mut FaultRng) -> LinkOptions {
     let latency = dice.pick(&[
         range(0, 0),
         range(100, 2000),
@@ -119,15 +123,15 @@ fn link(dice: &mut Dice) -> Link {
         range(1000, 60_000),
         range(5000, 250_000),
     ]);
-    Link {
+    LinkOptions {
         latency,
-        shape: dice.pick(&[Shape::Uniform, Shape::LongTail]),
+        shape: dice.pick(&[DistributionShape::Uniform, DistributionShape::LongTail]),
         loss_ppm: dice.pick(&[0, 0, 1000, 20_000, 100_000, 300_000]),
         duplicate_ppm: dice.pick(&[0, 0, 10_000, 100_000, 300_000]),
     }
 }
 
-fn options(dice: &mut Dice) -> Options {
+fn options(dice: &mut FaultRng) -> SimOptions {
     let (election, heartbeat_us) = dice.pick(&[
         (range(150_000, 300_000), 50_000),
         (range(150_000, 300_000), 50_000),
@@ -135,7 +139,7 @@ fn options(dice: &mut Dice) -> Options {
         (range(50_000, 400_000), 20_000),
         (range(300_000, 350_000), 100_000),
     ]);
-    Options {
+    SimOptions {
         election,
         heartbeat_us,
         link: link(dice),
@@ -152,12 +156,12 @@ fn options(dice: &mut Dice) -> Options {
         client_timeout_us: dice.pick(&[100_000, 600_000, 2_000_000]),
         client_attempts: dice.pick(&[1, 3, 10]),
         workload_every_us: dice.pick(&[0, 50_000, 100_000, 400_000]),
-        ..Options::default()
+        ..SimOptions::default()
     }
 }
 
 /// A list of timed faults under construction.
-struct Plan {
+struct FaultPlanBuilder {
     servers: u8,
     until_us: u64,
     /// The fault kinds that this run uses.
@@ -169,18 +173,18 @@ struct Plan {
     actions: Vec<(u64, Action)>,
 }
 
-impl Plan {
+impl FaultPlanBuilder {
     fn at(&mut self, at_us: u64, action: Action) {
         self.actions.push((at_us, action));
     }
 
     /// Samples the end time of a fault that begins at `now_us`.
-    fn end(&self, now_us: u64, dice: &mut Dice) -> u64 {
+    fn sample_end_us(&self, now_us: u64, dice: &mut FaultRng) -> u64 {
         let lasts_ms = dice.pick(&[50, 500, 500, 3000, 10_000]);
         (now_us + dice.between(1000, lasts_ms * 1000)).min(self.until_us)
     }
 
-    fn trouble(&mut self, now_us: u64, setup: &Setup, dice: &mut Dice) {
+    fn add_fault(&mut self, now_us: u64, setup: &Setup, dice: &mut FaultRng) {
         let servers = self.servers;
         match dice.pick(&self.kinds) {
             0..=2 => self.crash(now_us, dice.server(servers), dice),
@@ -194,7 +198,7 @@ impl Plan {
             8 | 9 => {
                 if let Some((from, to)) = dice.pair(servers) {
                     self.at(now_us, Action::Cut { from, to });
-                    let end_us = self.end(now_us, dice);
+                    let end_us = self.sample_end_us(now_us, dice);
                     self.at(end_us, Action::Mend { from, to });
                 }
             }
@@ -203,14 +207,14 @@ impl Plan {
                 if let Some((from, to)) = dice.pair(servers) {
                     let (from, to) = (Some(from), Some(to));
                     self.at(now_us, Action::SetLink { from, to, link: link(dice) });
-                    let end_us = self.end(now_us, dice);
+                    let end_us = self.sample_end_us(now_us, dice);
                     self.at(end_us, Action::SetLink { from, to, link: setup.options.link });
                 }
             }
             12 => {
                 let options = options(dice);
                 self.at(now_us, Action::SetOptions { options: options.into() });
-                let end_us = self.end(now_us, dice);
+                let end_us = self.sample_end_us(now_us, dice);
                 self.at(end_us, Action::SetOptions { options: setup.options.clone().into() });
             }
             13 => {
@@ -223,32 +227,32 @@ impl Plan {
                 }
                 _ => self.at(now_us, Action::StepDown { server: dice.server(servers) }),
             },
-            _ => self.commands(now_us, dice),
+            _ => self.add_commands(now_us, dice),
         }
     }
 
-    fn crash(&mut self, now_us: u64, server: ServerId, dice: &mut Dice) {
+    fn crash(&mut self, now_us: u64, server: ServerId, dice: &mut FaultRng) {
         if self.down[server.slot()] > now_us {
             return;
         }
-        let end_us = self.end(now_us, dice);
+        let end_us = self.sample_end_us(now_us, dice);
         self.down[server.slot()] = end_us;
         self.at(now_us, Action::Crash { server });
         self.at(end_us, Action::Restart { server });
     }
 
-    fn pause(&mut self, now_us: u64, server: ServerId, dice: &mut Dice) {
+    fn pause(&mut self, now_us: u64, server: ServerId, dice: &mut FaultRng) {
         if self.down[server.slot()].max(self.paused[server.slot()]) > now_us {
             return;
         }
-        let end_us = self.end(now_us, dice);
+        let end_us = self.sample_end_us(now_us, dice);
         self.paused[server.slot()] = end_us;
         self.at(now_us, Action::Pause { server });
         self.at(end_us, Action::Resume { server });
     }
 
     /// Plans a partition: two groups, two groups bridged by a shared server, or one isolated server.
-    fn partition(&mut self, now_us: u64, dice: &mut Dice) {
+    fn partition(&mut self, now_us: u64, dice: &mut FaultRng) {
         let all = ServerSet::first(self.servers);
         let one = dice.group(self.servers);
         let mut other = all.minus(one);
@@ -257,18 +261,18 @@ impl Plan {
             1 => {
                 let alone = dice.server(self.servers);
                 self.at(now_us, Action::Partition { groups: vec![all.minus([alone].into_iter().collect())] });
-                let end_us = self.end(now_us, dice);
+                let end_us = self.sample_end_us(now_us, dice);
                 return self.at(end_us, Action::Heal);
             }
             _ => {}
         }
 
         self.at(now_us, Action::Partition { groups: vec![one, other] });
-        let end_us = self.end(now_us, dice);
+        let end_us = self.sample_end_us(now_us, dice);
         self.at(end_us, Action::Heal);
     }
 
-    fn commands(&mut self, now_us: u64, dice: &mut Dice) {
+    fn add_commands(&mut self, now_us: u64, dice: &mut FaultRng) {
         for n in 0..dice.pick(&[1, 1, 1, 5]) {
             let key = format!("k{}", dice.between(0, 4));
             let value = format!("{now_us}.{n}");
@@ -295,7 +299,7 @@ impl Plan {
 /// Returns an action that drops, holds, releases, duplicates or delivers a random message in flight. The
 /// choice is determined by the run's seed and its number of events.
 #[must_use]
-pub fn meddle(world: &World) -> Option<Action> {
+pub fn perturb_message(world: &World) -> Option<Action> {
     let random = |k| FaultChoice::Message.sample(world.setup().seed, world.events(), k);
     let mut names: Vec<_> = world.network().packets().map(|packet| (packet.name, packet.held)).collect();
     crate::collections::sort(&mut names);

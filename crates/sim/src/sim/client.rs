@@ -1,17 +1,17 @@
 //! A simulated client. It sends each request to the presumed leader, follows redirects and retries after
 //! timeouts, until the request succeeds, fails or ends with an unknown outcome.
 
-use super::content::Answer;
-use super::event::{EventId, Finished, Outcome};
-use super::names::ClientId;
-use crate::kv::{Op, Output};
+use super::event::{EventId, FinishedRequest, RequestOutcome};
+use super::ids::ClientId;
+use super::packet_content::ClientReply;
+use crate::kv::{KvOutput, Op};
 use crate::raft::{ReadMode, ServerId};
 use std::collections::VecDeque;
 
 /// The most requests that a client may queue behind its active one.
 pub const QUEUE_MAX: usize = 1000;
 /// How many finished requests a client remembers.
-const REMEMBERED: usize = 8;
+const FINISHED_MAX: usize = 8;
 
 /// After this many retries at one instant, a client pauses. Without latency, it could otherwise keep time from ever advancing.
 const AT_ONCE_MAX: u32 = 256;
@@ -26,20 +26,20 @@ pub struct Client {
     /// The serial number of the latest request.
     pub serial: u32,
     /// The request in progress.
-    pub call: Option<Call>,
+    pub call: Option<ActiveRequest>,
     /// The requests that are not sent yet.
-    pub queue: VecDeque<Wish>,
+    pub queue: VecDeque<QueuedRequest>,
     /// Whether the client believes that it has an open session (D6.3).
     pub has_session: bool,
     /// The last few finished requests, oldest first.
-    pub finished: VecDeque<Finished>,
+    pub finished: VecDeque<FinishedRequest>,
     /// For a background client, the time of its next request.
     pub tick_us: Option<u64>,
 }
 
 /// A request that a client has not sent yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wish {
+pub struct QueuedRequest {
     /// The requested operation.
     pub op: Op,
     /// The server to try first. Defaults to the presumed leader.
@@ -50,7 +50,7 @@ pub struct Wish {
 
 /// A client's request in progress, with its retry state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Call {
+pub struct ActiveRequest {
     /// The request's serial number.
     pub serial: u32,
     /// The requested operation.
@@ -79,23 +79,23 @@ pub struct Call {
     pub cause: EventId,
 }
 
-impl Call {
+impl ActiveRequest {
     /// Asks again at once, or after a pause if that has happened too often at this instant.
-    fn retry(&mut self, now_us: u64, pause_us: u64) -> Next {
+    fn retry(&mut self, now_us: u64, pause_us: u64) -> ClientNextStep {
         let before = if self.at_once.0 == now_us { self.at_once.1 } else { 0 };
         self.at_once = (now_us, before + 1);
         if before < AT_ONCE_MAX {
-            return Next::Ask;
+            return ClientNextStep::Ask;
         }
 
         (self.asked, self.wake_us) = (false, now_us + pause_us);
-        Next::Wait
+        ClientNextStep::Wait
     }
 }
 
 /// The parameters by which a client retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Manners {
+pub struct RetryPolicy {
     /// How many servers there are.
     pub servers: u8,
     /// The pause after a refusal, in microseconds.
@@ -106,7 +106,7 @@ pub struct Manners {
 
 /// What a client does next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Next {
+pub enum ClientNextStep {
     /// Send the request to the target now.
     Ask,
     /// Wait for an answer, or for the end of a pause.
@@ -136,12 +136,12 @@ impl Client {
         if self.call.is_some() {
             return false;
         }
-        let Some(Wish { op, to, mode }) = self.queue.pop_front() else { return false };
+        let Some(QueuedRequest { op, to, mode }) = self.queue.pop_front() else { return false };
 
         self.serial += 1;
         let believed = self.target;
         self.target = to.unwrap_or(believed);
-        self.call = Some(Call {
+        self.call = Some(ActiveRequest {
             believed,
             serial: self.serial,
             op,
@@ -161,17 +161,19 @@ impl Client {
 
     /// Handles a server's answer. A request past its deadline is abandoned instead of retried, since endless
     /// redirects or expiring sessions would otherwise keep it alive for ever.
-    pub fn hear(
+    pub fn on_answer(
         &mut self,
         from: ServerId,
         serial: u32,
-        answer: Answer,
-        manners: Manners,
+        answer: ClientReply,
+        manners: RetryPolicy,
         now_us: u64,
-    ) -> Next {
+    ) -> ClientNextStep {
         match self.take_answer(from, serial, answer, manners, now_us) {
-            Next::Ask if self.gives_up(manners.most_us, now_us) => Next::Over,
-            Next::Ask => self.call.as_mut().map_or(Next::Wait, |call| call.retry(now_us, manners.pause_us)),
+            ClientNextStep::Ask if self.gives_up(manners.most_us, now_us) => ClientNextStep::Over,
+            ClientNextStep::Ask => {
+                self.call.as_mut().map_or(ClientNextStep::Wait, |call| call.retry(now_us, manners.pause_us))
+            }
             next => next,
         }
     }
@@ -180,51 +182,55 @@ impl Client {
         &mut self,
         from: ServerId,
         serial: u32,
-        answer: Answer,
-        Manners { servers, pause_us, .. }: Manners,
+        answer: ClientReply,
+        RetryPolicy { servers, pause_us, .. }: RetryPolicy,
         now_us: u64,
-    ) -> Next {
-        let Some(call) = self.call.as_mut().filter(|call| call.serial == serial) else { return Next::Wait };
+    ) -> ClientNextStep {
+        let Some(call) = self.call.as_mut().filter(|call| call.serial == serial) else {
+            return ClientNextStep::Wait;
+        };
         match answer {
             // Ignore a late refusal of an earlier attempt: the current target may still accept.
-            Answer::NotLeader(_) | Answer::Erased if call.asked && from != self.target => Next::Wait,
-            Answer::Done(_) if call.opening => {
+            ClientReply::NotLeader(_) | ClientReply::Erased if call.asked && from != self.target => {
+                ClientNextStep::Wait
+            }
+            ClientReply::Done(_) if call.opening => {
                 self.target = from;
                 self.has_session = true;
                 self.renumber();
-                Next::Ask
+                ClientNextStep::Ask
             }
-            Answer::Done(Output::NoSession | Output::Outdated) => self.lose_session(now_us),
-            Answer::Done(output) => {
+            ClientReply::Done(KvOutput::NoSession | KvOutput::Outdated) => self.lose_session(now_us),
+            ClientReply::Done(output) => {
                 // Any server can answer these reads, so the sender need not be the leader.
                 let by_anyone = matches!(call.mode, ReadMode::Local | ReadMode::Follower);
                 self.target = if by_anyone { call.believed } else { from };
-                self.finish(Outcome::Done(output), now_us);
-                Next::Over
+                self.finish(RequestOutcome::Done(output), now_us);
+                ClientNextStep::Over
             }
-            Answer::NotLeader(Some(leader)) if leader != from => {
+            ClientReply::NotLeader(Some(leader)) if leader != from => {
                 self.target = leader;
-                Next::Ask
+                ClientNextStep::Ask
             }
-            Answer::NotLeader(_) | Answer::Erased => {
+            ClientReply::NotLeader(_) | ClientReply::Erased => {
                 call.asked = false;
                 call.wake_us = now_us + pause_us;
-                self.target = after(from, servers);
-                Next::Wait
+                self.target = next_server(from, servers);
+                ClientNextStep::Wait
             }
         }
     }
 
     /// Handles an expired session (D6.3). If an earlier attempt went unanswered, it may have taken effect, so
     /// the outcome is unknown. Otherwise the request is retried in a new session.
-    fn lose_session(&mut self, now_us: u64) -> Next {
+    fn lose_session(&mut self, now_us: u64) -> ClientNextStep {
         self.has_session = false;
         if self.call.as_ref().is_some_and(|call| call.unanswered > 0) {
-            self.finish(Outcome::Unknown, now_us);
-            return Next::Over;
+            self.finish(RequestOutcome::Unknown, now_us);
+            return ClientNextStep::Over;
         }
         self.renumber();
-        Next::Ask
+        ClientNextStep::Ask
     }
 
     /// Gives the active request a new serial number, so that the session treats it as a new command.
@@ -236,14 +242,14 @@ impl Client {
     }
 
     /// Handles the end of a timeout or pause. Gives up once the whole request has taken `most_us`.
-    pub fn wake(&mut self, servers: u8, now_us: u64, most_us: u64) -> Next {
-        let Some(call) = &mut self.call else { return Next::Wait };
+    pub fn wake(&mut self, servers: u8, now_us: u64, most_us: u64) -> ClientNextStep {
+        let Some(call) = &mut self.call else { return ClientNextStep::Wait };
         if call.asked {
             // A timeout while opening a session does not count: that attempt did not carry the command.
             call.unanswered += u32::from(!call.opening);
-            self.target = after(self.target, servers);
+            self.target = next_server(self.target, servers);
         }
-        if self.gives_up(most_us, now_us) { Next::Over } else { Next::Ask }
+        if self.gives_up(most_us, now_us) { ClientNextStep::Over } else { ClientNextStep::Ask }
     }
 
     /// Abandons the request if it has taken `most_us`, and returns whether it did. The outcome is unknown if
@@ -253,7 +259,7 @@ impl Client {
             return false;
         };
 
-        let outcome = if call.unanswered > 0 { Outcome::Unknown } else { Outcome::Failed };
+        let outcome = if call.unanswered > 0 { RequestOutcome::Unknown } else { RequestOutcome::Failed };
         self.finish(outcome, now_us);
         true
     }
@@ -261,16 +267,16 @@ impl Client {
     /// A follower, as far as the client knows: the server after the one that it believes to lead.
     #[must_use]
     pub fn follower(&self, servers: u8) -> ServerId {
-        after(self.target, servers)
+        next_server(self.target, servers)
     }
 
-    fn finish(&mut self, outcome: Outcome, now_us: u64) {
+    fn finish(&mut self, outcome: RequestOutcome, now_us: u64) {
         let Some(call) = self.call.take() else { return };
-        if self.finished.len() == REMEMBERED {
+        if self.finished.len() == FINISHED_MAX {
             self.finished.pop_front();
         }
 
-        self.finished.push_back(Finished {
+        self.finished.push_back(FinishedRequest {
             client: self.id,
             serial: call.serial,
             op: call.op,
@@ -282,6 +288,6 @@ impl Client {
 }
 
 /// The server after this one, around the ring.
-fn after(server: ServerId, servers: u8) -> ServerId {
+fn next_server(server: ServerId, servers: u8) -> ServerId {
     ServerId::new(server.number() % servers + 1).unwrap_or(server)
 }

@@ -1,12 +1,14 @@
 //! Events, which record each step of the simulation, and the hash that fingerprints a run.
 
-use super::action::{Action, Refusal};
-use super::content::{Content, DropReason};
-use super::names::{ClientId, PacketName};
-use super::options::Options;
-use super::presets::Cuts;
-use crate::kv::{Op, Output};
-use crate::raft::{Body, Configuration, Guard, Index, Message, RoleName, Rule, ServerId, Term, Timer, Token};
+use super::action::{Action, ActionRefusal};
+use super::ids::{ClientId, PacketName};
+use super::link_presets::CutLinks;
+use super::options::SimOptions;
+use super::packet_content::{DropReason, PacketContent};
+use crate::kv::{KvOutput, Op};
+use crate::raft::{
+    Configuration, Guard, Index, Message, MessageBody, RoleName, Rule, ServerId, Term, Timer, WriteToken,
+};
 use serde::{Deserialize, Serialize};
 use std::ops::Deref;
 use std::sync::Arc;
@@ -25,29 +27,29 @@ pub struct Event {
     /// The virtual time, in microseconds from the start.
     pub at_us: u64,
     /// The kind of event, with its details.
-    pub what: What,
+    pub what: EventKind,
     /// The server that took the step, if any.
     pub server: Option<ServerId>,
     /// The earlier events that caused this one or determined its time.
     pub causes: [Option<EventId>; 2],
     /// The rule checks that the server made, in order.
-    pub guards: Guards,
+    pub guards: GuardList,
     /// The server's state before and after the event.
-    pub change: Option<Change>,
+    pub change: Option<ServerChange>,
     /// The messages sent in this event.
-    pub sent: Sent,
+    pub sent: SentPackets,
     /// How many messages wait for the disk because of this event.
     pub waiting: u32,
     /// The disk write that began in this event. A guest's step has a reserved token here instead.
-    pub wrote: Option<Token>,
+    pub wrote: Option<WriteToken>,
     /// The client request that ended in this event.
-    pub finished: Option<Box<Finished>>,
+    pub finished: Option<Box<FinishedRequest>>,
     /// If the event cut or repaired links, all links that are now cut.
     #[serde(skip)]
-    pub cuts: Option<Box<Cuts>>,
+    pub cuts: Option<Box<CutLinks>>,
     /// If the event set options, those that were in force before.
     #[serde(skip)]
-    pub old_options: Option<Box<Options>>,
+    pub old_options: Option<Box<SimOptions>>,
 }
 
 /// Whose code took a step.
@@ -65,9 +67,9 @@ pub enum StepSource {
 }
 
 /// Marks a guest's step. Our own nodes never use this token.
-const GUEST_TOKEN: Token = Token(0);
+const GUEST_TOKEN: WriteToken = WriteToken(0);
 /// Marks a black box's step. No run is long enough to reach this token.
-const BLACK_BOX_TOKEN: Token = Token(u32::MAX as u64);
+const BLACK_BOX_TOKEN: WriteToken = WriteToken(u32::MAX as u64);
 
 impl Event {
     /// Returns whose code took this step.
@@ -95,10 +97,10 @@ impl Event {
     pub(super) fn new(
         id: EventId,
         at_us: u64,
-        what: What,
+        what: EventKind,
         server: Option<ServerId>,
         causes: [Option<EventId>; 2],
-        change: Option<Change>,
+        change: Option<ServerChange>,
     ) -> Event {
         Event {
             id,
@@ -106,9 +108,9 @@ impl Event {
             what,
             server,
             causes,
-            guards: Guards::default(),
+            guards: GuardList::default(),
             change,
-            sent: Sent::default(),
+            sent: SentPackets::default(),
             waiting: 0,
             wrote: None,
             finished: None,
@@ -120,14 +122,16 @@ impl Event {
     /// Whether this is an action of a fault schedule. Only those actions have a cause within the run.
     #[must_use]
     pub fn is_scheduled(&self) -> bool {
-        matches!(self.what, What::Acted { .. }) && self.causes[0].is_some()
+        matches!(self.what, EventKind::Acted { .. }) && self.causes[0].is_some()
     }
 
     /// The RequestVote that a server refuses in this event.
     #[must_use]
     pub fn refused_request(&self) -> Option<&Message> {
-        let What::Delivered { content: Content::Raft(message), .. } = &self.what else { return None };
-        let asks = matches!(message.body, Body::RequestVote { .. });
+        let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &self.what else {
+            return None;
+        };
+        let asks = matches!(message.body, MessageBody::RequestVote { .. });
         (asks && vote_refused(&self.guards).is_some()).then_some(message)
     }
 }
@@ -143,15 +147,15 @@ pub fn vote_refused(guards: &[Guard]) -> Option<&Guard> {
 
 /// The rule checks of an event. Equal lists can share their memory, and an empty list allocates nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Guards(Option<Arc<[Guard]>>);
+pub struct GuardList(Option<Arc<[Guard]>>);
 
-impl From<&[Guard]> for Guards {
-    fn from(guards: &[Guard]) -> Guards {
-        Guards((!guards.is_empty()).then(|| guards.into()))
+impl From<&[Guard]> for GuardList {
+    fn from(guards: &[Guard]) -> GuardList {
+        GuardList((!guards.is_empty()).then(|| guards.into()))
     }
 }
 
-impl Deref for Guards {
+impl Deref for GuardList {
     type Target = [Guard];
 
     fn deref(&self) -> &[Guard] {
@@ -159,7 +163,7 @@ impl Deref for Guards {
     }
 }
 
-impl Serialize for Guards {
+impl Serialize for GuardList {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         (**self).serialize(serializer)
     }
@@ -168,37 +172,37 @@ impl Serialize for Guards {
 /// The messages sent in an event, in order. The common case of one message allocates nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-pub enum Sent {
+pub enum SentPackets {
     /// One message.
     One([PacketName; 1]),
     /// No message, or more than one.
     Several(Vec<PacketName>),
 }
 
-impl Sent {
+impl SentPackets {
     /// Appends a sent message.
     pub fn push(&mut self, name: PacketName) {
         match self {
-            Sent::One([first]) => *self = Sent::Several(vec![*first, name]),
-            Sent::Several(names) if names.is_empty() => *self = Sent::One([name]),
-            Sent::Several(names) => names.push(name),
+            SentPackets::One([first]) => *self = SentPackets::Several(vec![*first, name]),
+            SentPackets::Several(names) if names.is_empty() => *self = SentPackets::One([name]),
+            SentPackets::Several(names) => names.push(name),
         }
     }
 }
 
-impl Default for Sent {
-    fn default() -> Sent {
-        Sent::Several(Vec::new())
+impl Default for SentPackets {
+    fn default() -> SentPackets {
+        SentPackets::Several(Vec::new())
     }
 }
 
-impl Deref for Sent {
+impl Deref for SentPackets {
     type Target = [PacketName];
 
     fn deref(&self) -> &[PacketName] {
         match self {
-            Sent::One(name) => name,
-            Sent::Several(names) => names,
+            SentPackets::One(name) => name,
+            SentPackets::Several(names) => names,
         }
     }
 }
@@ -206,13 +210,13 @@ impl Deref for Sent {
 /// The kind of an event, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum What {
+pub enum EventKind {
     /// An action was attempted. For a scheduled fault, the cause is the event that set the schedule.
     Acted {
         /// The attempted action.
         action: Action,
         /// The reason, if the action was refused.
-        refused: Option<Refusal>,
+        refused: Option<ActionRefusal>,
     },
     /// A timer ran out.
     Fired {
@@ -224,14 +228,14 @@ pub enum What {
         /// The message's name.
         message: PacketName,
         /// The message's payload.
-        content: Content,
+        content: PacketContent,
     },
     /// A message did not arrive.
     Dropped {
         /// The message's name.
         message: PacketName,
         /// The lost payload.
-        content: Content,
+        content: PacketContent,
         /// Why the message was dropped.
         reason: DropReason,
     },
@@ -240,12 +244,12 @@ pub enum What {
         /// The message's name.
         message: PacketName,
         /// The message's payload.
-        content: Content,
+        content: PacketContent,
     },
     /// A write is on the disk.
     Synced {
         /// Identifies the write.
-        token: Token,
+        token: WriteToken,
     },
     /// A client's timeout or pause ended, so it retries or gives up.
     Woke {
@@ -266,26 +270,26 @@ pub enum What {
 /// A server's state before and after an event. Most events change nothing, so they share one summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Change {
+pub struct ServerChange {
     /// The state before the event.
-    pub before: Arc<Brief>,
+    pub before: Arc<ServerSummary>,
     /// The state after the event.
-    pub after: Arc<Brief>,
+    pub after: Arc<ServerSummary>,
     /// The first log index that the event wrote, if any.
     pub log_from: Option<Index>,
 }
 
-impl Change {
+impl ServerChange {
     /// Creates a change whose two states are equal.
-    pub(super) fn none(before: Arc<Brief>) -> Change {
-        Change { after: Arc::clone(&before), before, log_from: None }
+    pub(super) fn none(before: Arc<ServerSummary>) -> ServerChange {
+        ServerChange { after: Arc::clone(&before), before, log_from: None }
     }
 }
 
 /// A summary of a server's state, without its log entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Brief {
+pub struct ServerSummary {
     /// False if the server has crashed. A paused server is up.
     pub up: bool,
     /// Whether the server is paused.
@@ -319,7 +323,7 @@ pub struct Brief {
 /// A client request that has ended, with its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Finished {
+pub struct FinishedRequest {
     /// The client's id.
     pub client: ClientId,
     /// The request's serial number.
@@ -331,15 +335,15 @@ pub struct Finished {
     /// When the client got its answer or gave up, in microseconds.
     pub returned_us: u64,
     /// How the request ended.
-    pub outcome: Outcome,
+    pub outcome: RequestOutcome,
 }
 
 /// How a request ended, from the client's point of view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Outcome {
+pub enum RequestOutcome {
     /// The request succeeded with this output.
-    Done(Output),
+    Done(KvOutput),
     /// The request has not taken effect, and never will.
     Failed,
     /// An attempt went unanswered: the request may have taken effect, or may do so later.
@@ -348,7 +352,7 @@ pub enum Outcome {
 
 /// The facts about a step that the checker needs. They are reported even if no [`Event`] is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stepped<'a> {
+pub struct StepReport<'a> {
     /// The number of the event.
     pub event: EventId,
     /// The server that took the step, if any.
@@ -362,13 +366,13 @@ pub struct Stepped<'a> {
     /// Whether the server booted or restarted, which resets commitIndex and lastApplied.
     pub reborn: bool,
     /// The session commands that the server's state machine executed.
-    pub took_effect: &'a [TookEffect],
+    pub took_effect: &'a [ExecutedCommand],
 }
 
 /// A session command that a state machine executed, instead of answering it from the session's cached reply
 /// (D6.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TookEffect {
+pub struct ExecutedCommand {
     /// The command's log index.
     pub index: Index,
     /// The client that sent the command.
@@ -419,7 +423,7 @@ mod tests {
 
     #[test]
     fn messages_that_left_are_a_list_in_their_order_however_many_there_are() {
-        let mut sent = Sent::default();
+        let mut sent = SentPackets::default();
         let names: Vec<PacketName> =
             ["S1>S2@5", "S1>S3@5", "S1>S4@5"].map(|name| name.parse().unwrap()).into();
         for count in 0..=names.len() {

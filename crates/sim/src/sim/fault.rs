@@ -1,6 +1,6 @@
 //! The kinds of fault that a schedule can inject periodically.
 
-use super::presets::LinkPreset;
+use super::link_presets::LinkPreset;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -8,7 +8,7 @@ use std::fmt;
 /// after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Fault {
+pub enum ScheduledFault {
     /// A random running server crashes.
     Crash,
     /// The leader crashes.
@@ -27,30 +27,30 @@ pub enum Fault {
     StallDisk,
 }
 
-impl Fault {
-    /// All faults except [`Fault::Links`], of which there is one for each [`LinkPreset`].
-    pub const PLAIN: [Fault; 7] = [
-        Fault::Crash,
-        Fault::CrashLeader,
-        Fault::Pause,
-        Fault::Cut,
-        Fault::Partition,
-        Fault::Transfer,
-        Fault::StallDisk,
+impl ScheduledFault {
+    /// All faults except [`ScheduledFault::Links`], of which there is one for each [`LinkPreset`].
+    pub const PLAIN: [ScheduledFault; 7] = [
+        ScheduledFault::Crash,
+        ScheduledFault::CrashLeader,
+        ScheduledFault::Pause,
+        ScheduledFault::Cut,
+        ScheduledFault::Partition,
+        ScheduledFault::Transfer,
+        ScheduledFault::StallDisk,
     ];
 
     /// The fault's name in files and in the console.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Fault::Crash => "crash",
-            Fault::CrashLeader => "crashLeader",
-            Fault::Pause => "pause",
-            Fault::Cut => "cut",
-            Fault::Partition => "partition",
-            Fault::Links(_) => "links",
-            Fault::Transfer => "transfer",
-            Fault::StallDisk => "stallDisk",
+            ScheduledFault::Crash => "crash",
+            ScheduledFault::CrashLeader => "crashLeader",
+            ScheduledFault::Pause => "pause",
+            ScheduledFault::Cut => "cut",
+            ScheduledFault::Partition => "partition",
+            ScheduledFault::Links(_) => "links",
+            ScheduledFault::Transfer => "transfer",
+            ScheduledFault::StallDisk => "stallDisk",
         }
     }
 
@@ -59,28 +59,28 @@ impl Fault {
     #[must_use]
     pub fn number(self) -> u64 {
         match self {
-            Fault::Crash => 1,
-            Fault::CrashLeader => 2,
-            Fault::Pause => 3,
-            Fault::Cut => 4,
-            Fault::Partition => 5,
-            Fault::Links(_) => 6,
-            Fault::Transfer => 7,
-            Fault::StallDisk => 8,
+            ScheduledFault::Crash => 1,
+            ScheduledFault::CrashLeader => 2,
+            ScheduledFault::Pause => 3,
+            ScheduledFault::Cut => 4,
+            ScheduledFault::Partition => 5,
+            ScheduledFault::Links(_) => 6,
+            ScheduledFault::Transfer => 7,
+            ScheduledFault::StallDisk => 8,
         }
     }
 
     /// Whether the fault can be given a duration.
     #[must_use]
     pub fn ends(self) -> bool {
-        self != Fault::Transfer
+        self != ScheduledFault::Transfer
     }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for ScheduledFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Fault::Links(preset) => write!(f, "links {preset}"),
+            ScheduledFault::Links(preset) => write!(f, "links {preset}"),
             fault => f.write_str(fault.name()),
         }
     }

@@ -9,35 +9,38 @@
 //! - `/` or a new line separates servers.
 //! - In `[5]224`, a snapshot covers the first five entries.
 //!
-//! [`Pattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
+//! [`StatePattern`] reads the same text, and the spellings of lecture notes, without filling in what was left out.
 
 mod pasted;
-mod pattern;
-mod reach;
+mod reachability;
 mod server_pattern;
-mod spelling;
-mod start;
+mod shorthand_parser;
+mod start_state;
+mod state_pattern;
 
-pub use pattern::Pattern;
-pub use reach::{Objection, objections, unreachable};
+pub use reachability::{UnreachableReason, objections, unreachable};
 pub use server_pattern::ServerPattern;
-pub use start::{parse, with_terms};
+pub use start_state::{parse, with_terms};
 #[doc(hidden)]
-pub use start::{start_text, start_text_with_terms, without_typed};
+pub use start_state::{start_text, start_text_with_terms, without_typed};
+pub use state_pattern::StatePattern;
 
 use super::setup::Setup;
 use super::world::World;
 use crate::i18n::say;
-use crate::kv::{Command, Op};
+use crate::kv::{KvCommand, Op};
 use crate::raft::{
-    Configuration, Durable, Entry, HardState, Index, MAX_SERVERS, Payload, Role, RoleName, ServerId,
+    Configuration, DurableState, Entry, HardState, Index, MAX_SERVERS, Payload, Role, RoleName, ServerId,
     ServerSet, Term,
 };
 use std::fmt;
 
+#[doc(hidden)]
+pub use crate::compat::sim_notation::*;
+
 /// One server's state, as far as the shorthand notation shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shorthand {
+pub struct ServerShorthand {
     /// The server's id.
     pub server: ServerId,
     /// The role, or `None` if the server has crashed.
@@ -52,7 +55,7 @@ pub struct Shorthand {
     pub commit: Index,
 }
 
-impl fmt::Display for Shorthand {
+impl fmt::Display for ServerShorthand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let role = match self.role {
             Some(RoleName::Follower) => 'F',
@@ -105,7 +108,7 @@ fn read_number(text: &str) -> Option<u64> {
 /// The state of a world in shorthand, one server after the other.
 #[must_use]
 pub fn write(world: &World) -> String {
-    let states: Vec<String> = of_world(world).iter().map(Shorthand::to_string).collect();
+    let states: Vec<String> = of_world(world).iter().map(ServerShorthand::to_string).collect();
     states.join(" / ")
 }
 
@@ -113,7 +116,7 @@ pub fn write(world: &World) -> String {
 /// `committed` supplies their terms. If one is unknown, that snapshot is written as a count.
 #[must_use]
 pub fn write_whole(world: &World, committed: impl Fn(Index) -> Option<Term>) -> String {
-    let whole = |mut state: Shorthand| {
+    let whole = |mut state: ServerShorthand| {
         let covered: Option<Vec<Term>> = (1..=state.covered).map(|index| committed(Index(index))).collect();
         if let Some(covered) = covered {
             state.entries.splice(..0, covered);
@@ -126,8 +129,8 @@ pub fn write_whole(world: &World, committed: impl Fn(Index) -> Option<Term>) -> 
 
 /// The state of a world in shorthand.
 #[must_use]
-pub fn of_world(world: &World) -> Vec<Shorthand> {
-    let of = |server: &super::Server| Shorthand {
+pub fn of_world(world: &World) -> Vec<ServerShorthand> {
+    let of = |server: &super::Server| ServerShorthand {
         server: server.node.id(),
         role: server.up.then(|| server.node.role().name()),
         term: server.node.term(),
@@ -143,7 +146,7 @@ pub fn of_world(world: &World) -> Vec<Shorthand> {
 #[must_use]
 pub fn entry(term: Term, index: Index) -> Entry {
     let op = Op::Submit { text: format!("{term}.{index}") };
-    Entry { term, payload: Payload::Command(Command { client: 0, serial: 0, session: false, op }.encode()) }
+    Entry { term, payload: Payload::Command(KvCommand { client: 0, serial: 0, session: false, op }.encode()) }
 }
 
 impl World {
@@ -152,7 +155,7 @@ impl World {
     ///
     /// # Errors
     /// If `states` does not hold 1 to 9 servers.
-    pub fn in_state(setup: &Setup, states: &[Shorthand]) -> Result<World, String> {
+    pub fn in_state(setup: &Setup, states: &[ServerShorthand]) -> Result<World, String> {
         if states.is_empty() || states.len() > usize::from(MAX_SERVERS) {
             return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)).into());
         }
@@ -160,7 +163,7 @@ impl World {
         let setup = Setup { servers: states.len() as u8, ..setup.clone() };
         let configuration = Configuration::of_first(setup.servers);
         let disks = states.iter().map(|state| {
-            let mut disk = Durable::new(configuration);
+            let mut disk = DurableState::new(configuration);
             let stands = matches!(state.role, Some(RoleName::Leader | RoleName::Candidate));
             disk.hard = HardState { term: state.term, voted_for: stands.then_some(state.server) };
             for (index, &term) in (1..).zip(&state.entries) {
@@ -201,7 +204,7 @@ mod tests {
             "S1:F0 / S2:C1 / S3:F0",
             "S1:L12 9.10.12 c3 / S2:F10 10. / S3:x0",
         ] {
-            let written: Vec<String> = parse(text).unwrap().iter().map(Shorthand::to_string).collect();
+            let written: Vec<String> = parse(text).unwrap().iter().map(ServerShorthand::to_string).collect();
             assert_eq!(written.join(" / "), text);
         }
     }
@@ -235,7 +238,8 @@ mod tests {
             "\u{feff}(a) 5 6 12 | (b) 58 | (c) 12. | (d) empty",
             "P1 = 5 6 12 / P2 = 5 8 / Server3: 12 / last:",
         ] {
-            let written: Vec<String> = parse(text).expect(text).iter().map(Shorthand::to_string).collect();
+            let written: Vec<String> =
+                parse(text).expect(text).iter().map(ServerShorthand::to_string).collect();
             assert_eq!(written.join(" / "), "S1:F12 5.6.12 / S2:F8 58 / S3:F12 12. / S4:F0", "{text}");
         }
         assert_eq!(parse("S1: L4 1 2 c1").unwrap(), parse("S1:L4 12 c1").unwrap());

@@ -8,11 +8,14 @@ mod text;
 pub use text::short;
 
 use super::bootstrap::Bootstrap;
-use super::bounds::{SPAN_US_MAX, Unit, check_range};
-use super::rng::Shape;
-use crate::i18n::{Said, say};
+use super::bounds::{DisplayUnit, SPAN_US_MAX, check_range};
+use super::rng::DistributionShape;
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{self, Backtracking, ReadMode, TimerRange};
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::compat::sim_options::*;
 
 /// The shortest election timeout that can be set, in microseconds. Recordings may have shorter ones.
 pub const ELECTION_US_LEAST: u64 = 1000;
@@ -23,13 +26,13 @@ const CLIENTS: u32 = 2;
 /// Timings, network, disk, clients, and variants of the protocol. Times are in microseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
-pub struct Options {
+pub struct SimOptions {
     /// The range of election timeouts (§5.2, §5.6).
     pub election: TimerRange,
     /// The interval between a leader's heartbeats.
     pub heartbeat_us: u64,
     /// The default settings of network links.
-    pub link: Link,
+    pub link: LinkOptions,
     /// How long a write to the disk takes.
     pub fsync: TimerRange,
     /// Whether a leader begins its term with an entry that does nothing (§8).
@@ -101,7 +104,7 @@ pub struct Options {
     #[serde(skip_serializing_if = "is_off")]
     pub bootstrap: Bootstrap,
     /// Whether the run is restricted to Figure 2 of the paper, with one entry in an AppendEntries: see
-    /// [`Options::paper`].
+    /// [`SimOptions::paper`].
     #[serde(skip_serializing_if = "is_off")]
     pub paper: bool,
 }
@@ -113,11 +116,11 @@ pub(super) fn is_off<T: Default + PartialEq>(value: &T) -> bool {
 /// Latency, loss and duplication for one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
-pub struct Link {
+pub struct LinkOptions {
     /// The range of latencies. Messages with different latencies can be reordered.
     pub latency: TimerRange,
     /// The distribution of latencies within their range.
-    pub shape: Shape,
+    pub shape: DistributionShape,
     /// How many messages in a million are lost.
     pub loss_ppm: u32,
     /// How many messages in a million arrive twice.
@@ -129,19 +132,19 @@ pub(super) const fn ms(min: u64, max: u64) -> TimerRange {
     TimerRange { min_us: min * 1000, max_us: max * 1000 }
 }
 
-impl Default for Link {
-    fn default() -> Link {
-        Link { latency: ms(10, 15), shape: Shape::Uniform, loss_ppm: 0, duplicate_ppm: 0 }
+impl Default for LinkOptions {
+    fn default() -> LinkOptions {
+        LinkOptions { latency: ms(10, 15), shape: DistributionShape::Uniform, loss_ppm: 0, duplicate_ppm: 0 }
     }
 }
 
-impl Default for Options {
+impl Default for SimOptions {
     /// The paper's election timeouts (§5.2), with the network of RaftScope.
-    fn default() -> Options {
-        Options {
+    fn default() -> SimOptions {
+        SimOptions {
             election: ms(150, 300),
             heartbeat_us: 50_000,
-            link: Link::default(),
+            link: LinkOptions::default(),
             fsync: TimerRange { min_us: 500, max_us: 1500 },
             noop: false,
             backtracking: Backtracking::StepByOne,
@@ -172,40 +175,40 @@ impl Default for Options {
     }
 }
 
-impl Options {
+impl SimOptions {
     /// RaftScope's timings: election timeout 100 to 200 ms, heartbeat 50, latency 10 to 15.
     #[must_use]
-    pub fn raftscope() -> Options {
-        Options { election: ms(100, 200), ..Options::default() }
+    pub fn raftscope() -> SimOptions {
+        SimOptions { election: ms(100, 200), ..SimOptions::default() }
     }
 
     /// Returns options for exactly Figure 2 of the paper, with one entry per AppendEntries, so that traces
     /// can be compared with published specifications. Actions that need more are refused
-    /// ([`crate::sim::Refusal::BeyondPaper`]).
+    /// ([`crate::sim::ActionRefusal::BeyondPaper`]).
     #[must_use]
-    pub fn paper() -> Options {
-        Options::default().restricted_to_paper()
+    pub fn paper() -> SimOptions {
+        SimOptions::default().restricted_to_paper()
     }
 
-    /// The same timings, network, disks and clients, with [`Options::paper`]'s protocol.
+    /// The same timings, network, disks and clients, with [`SimOptions::paper`]'s protocol.
     #[must_use]
-    pub fn restricted_to_paper(self) -> Options {
-        let paper = Options {
+    pub fn restricted_to_paper(self) -> SimOptions {
+        let paper = SimOptions {
             max_entries: 1,
             // Sending while writing is an extension (D10.2.1). In the paper, a leader's entries are durable
             // before it sends them.
             write_before_send: true,
             paper: true,
-            ..Options::default()
+            ..SimOptions::default()
         };
-        paper.timed_as(&self)
+        paper.with_timings_of(&self)
     }
 
     /// Returns these protocol options with the timers, network, disks and clients of `timings`.
-    pub(super) fn timed_as(&self, timings: &Options) -> Options {
-        let Options { election, heartbeat_us, link, fsync, .. } = *timings;
-        let Options { client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
-        Options {
+    pub(super) fn with_timings_of(&self, timings: &SimOptions) -> SimOptions {
+        let SimOptions { election, heartbeat_us, link, fsync, .. } = *timings;
+        let SimOptions { client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
+        SimOptions {
             election,
             heartbeat_us,
             link,
@@ -250,20 +253,20 @@ impl Options {
     ///
     /// # Errors
     /// If a range is reversed or a value is out of bounds, such as a zero duration that would stop time.
-    pub fn check(&self) -> Result<(), Said> {
+    pub fn check(&self) -> Result<(), LocalizedText> {
         self.check_with_election_of(1)
     }
 
-    /// A stricter [`Options::check`] for newly entered options. Election timeouts under a millisecond are
+    /// A stricter [`SimOptions::check`] for newly entered options. Election timeouts under a millisecond are
     /// useless and can block the page, but old recordings that have them must still open.
     ///
     /// # Errors
-    /// As [`Options::check`], and for an election timeout under a millisecond.
-    pub fn check_new(&self) -> Result<(), Said> {
+    /// As [`SimOptions::check`], and for an election timeout under a millisecond.
+    pub fn check_new(&self) -> Result<(), LocalizedText> {
         self.check_with_election_of(ELECTION_US_LEAST)
     }
 
-    fn check_with_election_of(&self, election_us_least: u64) -> Result<(), Said> {
+    fn check_with_election_of(&self, election_us_least: u64) -> Result<(), LocalizedText> {
         let ranges = [
             ("election", self.election, election_us_least),
             ("latency", self.link.latency, 0),
@@ -272,22 +275,22 @@ impl Options {
         ranges.into_iter().try_for_each(|(name, range, least)| check_range(name, range, least))?;
 
         let numbers = [
-            ("heartbeat", self.heartbeat_us, 100, SPAN_US_MAX, Unit::Time),
-            ("clientTimeout", self.client_timeout_us, 1000, SPAN_US_MAX, Unit::Time),
-            ("clientAttempts", u64::from(self.client_attempts), 1, 1_000_000, Unit::One),
-            ("maxEntries", u64::from(self.max_entries), 1, 100_000, Unit::One),
-            ("loss", u64::from(self.link.loss_ppm), 0, 1_000_000, Unit::Share),
-            ("duplicate", u64::from(self.link.duplicate_ppm), 0, 1_000_000, Unit::Share),
-            ("window", u64::from(self.window), 0, 1_000_000, Unit::One),
-            ("driftPpm", u64::from(self.drift_ppm), 0, 900_000, Unit::Share),
-            ("catchUpRounds", u64::from(self.catch_up_rounds), 0, 1000, Unit::One),
-            ("snapshotEvery", u64::from(self.snapshot_every), 0, 1_000_000_000, Unit::One),
-            ("snapshotChunk", u64::from(self.snapshot_chunk), 0, 1_000_000_000, Unit::One),
-            ("sessionLife", u64::from(self.session_life), 0, 1_000_000_000, Unit::One),
+            ("heartbeat", self.heartbeat_us, 100, SPAN_US_MAX, DisplayUnit::Time),
+            ("clientTimeout", self.client_timeout_us, 1000, SPAN_US_MAX, DisplayUnit::Time),
+            ("clientAttempts", u64::from(self.client_attempts), 1, 1_000_000, DisplayUnit::Count),
+            ("maxEntries", u64::from(self.max_entries), 1, 100_000, DisplayUnit::Count),
+            ("loss", u64::from(self.link.loss_ppm), 0, 1_000_000, DisplayUnit::Share),
+            ("duplicate", u64::from(self.link.duplicate_ppm), 0, 1_000_000, DisplayUnit::Share),
+            ("window", u64::from(self.window), 0, 1_000_000, DisplayUnit::Count),
+            ("driftPpm", u64::from(self.drift_ppm), 0, 900_000, DisplayUnit::Share),
+            ("catchUpRounds", u64::from(self.catch_up_rounds), 0, 1000, DisplayUnit::Count),
+            ("snapshotEvery", u64::from(self.snapshot_every), 0, 1_000_000_000, DisplayUnit::Count),
+            ("snapshotChunk", u64::from(self.snapshot_chunk), 0, 1_000_000_000, DisplayUnit::Count),
+            ("sessionLife", u64::from(self.session_life), 0, 1_000_000_000, DisplayUnit::Count),
         ];
         for (name, value, least, most, unit) in numbers {
             if !(least..=most).contains(&value) {
-                let [value, least, most] = [value, least, most].map(|amount| unit.say(amount));
+                let [value, least, most] = [value, least, most].map(|amount| unit.format(amount));
                 return Err(say!("cannot-out-of-range", name, value, least, most));
             }
         }
@@ -297,7 +300,7 @@ impl Options {
         }
         if self.workload_every_us != 0 && !(100..=SPAN_US_MAX).contains(&self.workload_every_us) {
             let [value, least, most] =
-                [self.workload_every_us, 100, SPAN_US_MAX].map(|us| Unit::Time.say(us));
+                [self.workload_every_us, 100, SPAN_US_MAX].map(|us| DisplayUnit::Time.format(us));
             return Err(say!("cannot-workload-every", value, least, most));
         }
         Ok(())
@@ -307,7 +310,7 @@ impl Options {
     #[must_use]
     pub fn warnings_of_disk(&self, fsync: TimerRange) -> Vec<String> {
         let known = self.warnings();
-        let own = Options { fsync, ..self.clone() };
+        let own = SimOptions { fsync, ..self.clone() };
         own.warnings().into_iter().filter(|warning| !known.contains(warning)).collect()
     }
 
@@ -316,7 +319,7 @@ impl Options {
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let TimerRange { min_us, max_us } = self.election;
-        let mut warnings: Vec<Said> = Vec::new();
+        let mut warnings: Vec<LocalizedText> = Vec::new();
 
         if self.heartbeat_us >= min_us {
             warnings.push(say!("warning-heartbeat"));
@@ -364,23 +367,23 @@ impl Options {
 
 /// The type of an option, with an accessor for its field.
 #[derive(Clone, Copy, Debug)]
-pub enum Field {
+pub enum OptionField {
     /// On or off.
-    Flag(fn(&mut Options) -> &mut bool),
+    Flag(fn(&mut SimOptions) -> &mut bool),
     /// A whole number.
-    Count(fn(&mut Options) -> &mut u32),
+    Count(fn(&mut SimOptions) -> &mut u32),
     /// A time, in microseconds.
-    Time(fn(&mut Options) -> &mut u64),
+    Time(fn(&mut SimOptions) -> &mut u64),
     /// A range of times.
-    Range(fn(&mut Options) -> &mut TimerRange),
+    Range(fn(&mut SimOptions) -> &mut TimerRange),
     /// Parts in a million.
-    Share(fn(&mut Options) -> &mut u32),
+    Share(fn(&mut SimOptions) -> &mut u32),
     /// One of several values that have names.
-    Choice(fn(&mut Options) -> &mut dyn Choice),
+    Choice(fn(&mut SimOptions) -> &mut dyn EnumOption),
 }
 
 /// An enum option that can be read and set by the names of its variants.
-pub trait Choice {
+pub trait EnumOption {
     /// The names of all values.
     fn names(&self) -> Vec<&'static str>;
     /// The name of the current value.
@@ -390,12 +393,12 @@ pub trait Choice {
 }
 
 /// A type whose values have names, the same as in files.
-pub trait Named: Copy + PartialEq + 'static {
+pub trait NamedVariants: Copy + PartialEq + 'static {
     /// All values with their names.
     const ALL: &'static [(&'static str, Self)];
 }
 
-impl<T: Named> Choice for T {
+impl<T: NamedVariants> EnumOption for T {
     fn names(&self) -> Vec<&'static str> {
         T::ALL.iter().map(|(name, _)| *name).collect()
     }
@@ -410,12 +413,12 @@ impl<T: Named> Choice for T {
     }
 }
 
-impl Named for Backtracking {
+impl NamedVariants for Backtracking {
     const ALL: &'static [(&'static str, Backtracking)] =
         &[("stepByOne", Backtracking::StepByOne), ("conflictHints", Backtracking::ConflictHints)];
 }
 
-impl Named for Bootstrap {
+impl NamedVariants for Bootstrap {
     const ALL: &'static [(&'static str, Bootstrap)] = &[
         ("empty", Bootstrap::Empty),
         ("configuration", Bootstrap::Configuration),
@@ -423,12 +426,12 @@ impl Named for Bootstrap {
     ];
 }
 
-impl Named for Shape {
-    const ALL: &'static [(&'static str, Shape)] =
-        &[("uniform", Shape::Uniform), ("longTail", Shape::LongTail)];
+impl NamedVariants for DistributionShape {
+    const ALL: &'static [(&'static str, DistributionShape)] =
+        &[("uniform", DistributionShape::Uniform), ("longTail", DistributionShape::LongTail)];
 }
 
-impl Named for ReadMode {
+impl NamedVariants for ReadMode {
     const ALL: &'static [(&'static str, ReadMode)] = &[
         ("log", ReadMode::Log),
         ("readIndex", ReadMode::ReadIndex),
@@ -440,23 +443,23 @@ impl Named for ReadMode {
 
 /// Describes an option that can be set by name. Its label and help text are in the message catalogue.
 #[derive(Debug)]
-pub struct Row {
+pub struct OptionSpec {
     /// The option's name, as in files but without the unit.
     pub name: &'static str,
     /// The section that describes the option: § in the paper, D in the dissertation.
     pub section: &'static str,
     /// The option's type and accessor.
-    pub field: Field,
+    pub field: OptionField,
 }
 
 macro_rules! rows {
     ($($name:literal, $kind:ident $($field:ident).+, $section:literal;)*) => {
-        &[$(Row { name: $name, section: $section, field: Field::$kind(|options| &mut options.$($field).+) }),*]
+        &[$(OptionSpec { name: $name, section: $section, field: OptionField::$kind(|options| &mut options.$($field).+) }),*]
     };
 }
 
 /// Every option, in groups that have a name.
-pub const GROUPS: [(&str, &[Row]); 6] = [
+pub const GROUPS: [(&str, &[OptionSpec]); 6] = [
     (
         "elections",
         rows! {
@@ -522,23 +525,23 @@ pub const GROUPS: [(&str, &[Row]); 6] = [
 ];
 
 /// Every option.
-pub fn rows() -> impl Iterator<Item = &'static Row> {
+pub fn rows() -> impl Iterator<Item = &'static OptionSpec> {
     GROUPS.iter().flat_map(|(_, rows)| rows.iter())
 }
 
 /// Options are compared by name.
-impl PartialEq for Row {
-    fn eq(&self, other: &Row) -> bool {
+impl PartialEq for OptionSpec {
+    fn eq(&self, other: &OptionSpec) -> bool {
         self.name == other.name
     }
 }
 
-impl Eq for Row {}
+impl Eq for OptionSpec {}
 
-impl Row {
+impl OptionSpec {
     /// Returns the option's help text.
     #[must_use]
-    pub fn about(&self) -> Said {
+    pub fn about(&self) -> LocalizedText {
         say!("option-about", name = self.name)
     }
 }
@@ -549,6 +552,6 @@ mod tests {
 
     #[test]
     fn the_world_and_the_protocol_have_the_same_defaults() {
-        assert_eq!(Options::default().for_server(), raft::Options::default());
+        assert_eq!(SimOptions::default().for_server(), raft::Options::default());
     }
 }

@@ -39,11 +39,11 @@ impl<'de> Deserialize<'de> for Seed {
     }
 }
 
-/// What a random sample is used for. Each variant describes the rest of its key (see [`draw`]). Changing the
+/// What a random sample is used for. Each variant describes the rest of its key (see [`sample`]). Changing the
 /// numbers changes how recordings replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
-pub enum Purpose {
+pub enum SamplePurpose {
     /// The length of an election timeout, keyed by server, term, and the number of timeouts fired in that
     /// term.
     ElectionTimeout = 1,
@@ -67,13 +67,13 @@ pub enum Purpose {
 
 /// Returns 64 pseudo-random bits, determined by the seed and the key `(purpose, subject, moment, k)`.
 #[must_use]
-pub fn draw(seed: Seed, purpose: Purpose, subject: u64, moment: u64, k: u64) -> u64 {
-    Draws::new(seed, purpose).draw(subject, moment, k)
+pub fn sample(seed: Seed, purpose: SamplePurpose, subject: u64, moment: u64, k: u64) -> u64 {
+    KeyedSampler::new(seed, purpose).sample(subject, moment, k)
 }
 
 /// A random choice of the code that injects faults, as opposed to one of the world.
 ///
-/// [`Purpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
+/// [`SamplePurpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultChoice {
@@ -92,23 +92,23 @@ impl FaultChoice {
             FaultChoice::Message => 1 << 16,
             FaultChoice::Actions => 1 << 17,
         };
-        draw(seed, Purpose::Latency, subject, moment, k)
+        sample(seed, SamplePurpose::Latency, subject, moment, k)
     }
 }
 
 /// A source of samples for one seed and purpose, which hashes those two only once.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Draws(u64);
+pub(super) struct KeyedSampler(u64);
 
-impl Draws {
-    pub(super) fn new(seed: Seed, purpose: Purpose) -> Draws {
+impl KeyedSampler {
+    pub(super) fn new(seed: Seed, purpose: SamplePurpose) -> KeyedSampler {
         // Each word is folded in by a finalizer whose every output bit depends on every input bit
         // (Stafford's "Mix13", as in SplitMix64).
-        Draws(mix(seed.0 ^ (purpose as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15)))
+        KeyedSampler(mix(seed.0 ^ (purpose as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15)))
     }
 
     #[inline]
-    pub(super) fn draw(self, subject: u64, moment: u64, k: u64) -> u64 {
+    pub(super) fn sample(self, subject: u64, moment: u64, k: u64) -> u64 {
         mix(mix(self.0 ^ (subject << 40) ^ k) ^ moment)
     }
 }
@@ -137,7 +137,7 @@ pub fn happens(draw: u64, per_million: u32) -> bool {
 /// The shape of a distribution over a range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Shape {
+pub enum DistributionShape {
     /// Every length is as likely as any other.
     #[default]
     Uniform,
@@ -149,13 +149,13 @@ pub enum Shape {
 /// values lie in the first tenth.
 const LONG_TAIL: [u64; 17] = [0, 8, 17, 27, 38, 50, 64, 80, 98, 120, 146, 178, 218, 270, 340, 480, 1024];
 
-impl Shape {
+impl DistributionShape {
     /// Maps a sample to `min..=max` with this distribution.
     #[must_use]
     pub fn within(self, draw: u64, min: u64, max: u64) -> u64 {
         match self {
-            Shape::Uniform => within(draw, min, max),
-            Shape::LongTail => {
+            DistributionShape::Uniform => within(draw, min, max),
+            DistributionShape::LongTail => {
                 let place = (draw >> 60) as usize;
                 let (low, high) = (LONG_TAIL[place], LONG_TAIL[place + 1]);
                 let span = max.saturating_sub(min).min(u64::from(u32::MAX));
@@ -173,12 +173,12 @@ mod tests {
     /// version has to grow.
     #[test]
     fn golden_draws() {
-        let of = |seed, purpose, subject, moment, k| draw(Seed(seed), purpose, subject, moment, k);
+        let of = |seed, purpose, subject, moment, k| sample(Seed(seed), purpose, subject, moment, k);
         let draws = [
-            of(7, Purpose::ElectionTimeout, 1, 0, 0),
-            of(7, Purpose::Latency, 0x12, 146, 0),
-            of(7, Purpose::Latency, 0x12, 146, 1),
-            of(u64::MAX, Purpose::Fsync, 9, u64::MAX, u64::MAX),
+            of(7, SamplePurpose::ElectionTimeout, 1, 0, 0),
+            of(7, SamplePurpose::Latency, 0x12, 146, 0),
+            of(7, SamplePurpose::Latency, 0x12, 146, 1),
+            of(u64::MAX, SamplePurpose::Fsync, 9, u64::MAX, u64::MAX),
         ];
         assert_eq!(
             draws,
@@ -188,9 +188,10 @@ mod tests {
 
     #[test]
     fn a_draw_stays_in_its_range_and_reaches_both_ends() {
-        for shape in [Shape::Uniform, Shape::LongTail] {
-            let values: Vec<u64> =
-                (0..5000).map(|k| shape.within(draw(Seed(1), Purpose::Latency, 3, 5, k), 10, 15)).collect();
+        for shape in [DistributionShape::Uniform, DistributionShape::LongTail] {
+            let values: Vec<u64> = (0..5000)
+                .map(|k| shape.within(sample(Seed(1), SamplePurpose::Latency, 3, 5, k), 10, 15))
+                .collect();
             assert_eq!((values.iter().min(), values.iter().max()), (Some(&10), Some(&15)), "{shape:?}");
         }
         assert_eq!(within(u64::MAX, 4, 4), 4);
@@ -199,10 +200,11 @@ mod tests {
 
     #[test]
     fn one_in_ten_is_one_in_ten() {
-        let count = (0..100_000).filter(|&k| happens(draw(Seed(3), Purpose::Loss, 1, 2, k), 100_000)).count();
+        let count =
+            (0..100_000).filter(|&k| happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 100_000)).count();
         assert!((9_700..10_300).contains(&count), "{count}");
-        assert!((0..1000).all(|k| !happens(draw(Seed(3), Purpose::Loss, 1, 2, k), 0)));
-        assert!((0..1000).all(|k| happens(draw(Seed(3), Purpose::Loss, 1, 2, k), 1_000_000)));
+        assert!((0..1000).all(|k| !happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 0)));
+        assert!((0..1000).all(|k| happens(sample(Seed(3), SamplePurpose::Loss, 1, 2, k), 1_000_000)));
     }
 
     #[test]
@@ -211,7 +213,7 @@ mod tests {
         for subject in 0..20 {
             for moment in 0..50 {
                 for k in 0..10 {
-                    assert!(seen.insert(draw(Seed(1), Purpose::Latency, subject, moment, k)));
+                    assert!(seen.insert(sample(Seed(1), SamplePurpose::Latency, subject, moment, k)));
                 }
             }
         }

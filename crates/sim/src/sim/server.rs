@@ -1,13 +1,13 @@
 //! A simulated server: a Raft node with its state machine, disk, timers and pending requests.
 
 use super::disk::Disk;
-use super::event::{Brief, EventId};
-use super::names::ClientId;
-use super::net::Packet;
-use super::rng::{Purpose, Seed, draw};
+use super::event::{EventId, ServerSummary};
+use super::ids::ClientId;
+use super::network::Packet;
+use super::rng::{SamplePurpose, Seed, sample};
 use crate::collections::Map;
-use crate::kv::{Command, Store};
-use crate::raft::{Index, Message, Node, ReadId, ServerId, Term, Timer, Token};
+use crate::kv::{KvCommand, KvStore};
+use crate::raft::{Index, Message, Node, ReadId, ServerId, Term, Timer, WriteToken};
 use std::sync::Arc;
 
 /// A Raft node together with its simulated host.
@@ -16,7 +16,7 @@ pub struct Server {
     /// The Raft node. For a crashed server, it shows the state on disk.
     pub node: Node,
     /// The state machine.
-    pub store: Store,
+    pub store: KvStore,
     /// The last index that the state machine has applied.
     pub applied: Index,
     /// False if the server has crashed. A paused server is up.
@@ -30,39 +30,39 @@ pub struct Server {
     /// The clock's drift in parts per million. Negative values make it slow.
     pub clock_ppm: i32,
     /// The running timers, indexed by `Timer as usize`.
-    timers: [Option<Running>; Timer::ALL.len()],
+    timers: [Option<RunningTimer>; Timer::ALL.len()],
     /// A sort key for each timer: its deadline, with its position in [`Timer::ALL`] in the lowest bits to
     /// break ties. [`u64::MAX`] if the timer is stopped.
     fires: [u64; Timer::ALL.len()],
     /// The minimum of `fires`.
     next_fires: u64,
     /// Messages that wait for a write.
-    pub waiting: Vec<Waiting>,
+    pub waiting: Vec<MessageAwaitingWrite>,
     /// The client requests that this server appended as leader and has not answered, by log index.
-    pub requests: Map<Index, Request>,
+    pub requests: Map<Index, ProposedRequest>,
     /// The unanswered reads that bypass the log.
-    pub reads: Map<ReadId, Read>,
+    pub reads: Map<ReadId, PendingClientRead>,
     /// Requests held back until a leadership transfer completes or is abandoned (D3.10).
-    pub held: Vec<(ClientId, Command)>,
+    pub held: Vec<(ClientId, KvCommand)>,
     /// The messages that arrived while the server was paused.
     pub inbox: Vec<Packet>,
     /// The sender and time of the last Raft message received.
     pub heard: Option<(ServerId, u64)>,
     /// The last write that is durable.
-    pub(super) synced: Token,
+    pub(super) synced: WriteToken,
     /// How many election timeouts have fired in which term.
     pub(super) fired: (Term, u64),
     /// The state summary in this server's latest event.
-    told: Option<Arc<Brief>>,
+    cached_summary: Option<Arc<ServerSummary>>,
     /// The cached sample for the election timeout, with its key. Resetting the timer reuses it.
-    drawn: Option<((Term, u64), u64)>,
+    cached_sample: Option<((Term, u64), u64)>,
 }
 
-const PLACES: u64 = Timer::ALL.len() as u64;
+const TIMER_COUNT: u64 = Timer::ALL.len() as u64;
 
 /// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Running {
+pub struct RunningTimer {
     /// When the timer started, in microseconds.
     pub from_us: u64,
     /// When the timer fires, in microseconds.
@@ -73,18 +73,18 @@ pub struct Running {
 
 /// A message that waits for a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waiting {
+pub struct MessageAwaitingWrite {
     /// The message.
     pub message: Message,
     /// The write that must be durable before the message is sent.
-    pub after: Token,
+    pub after: WriteToken,
     /// The event that produced the message.
     pub cause: EventId,
 }
 
 /// A client's request that was appended to the log and awaits its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Request {
+pub struct ProposedRequest {
     /// The requesting client.
     pub client: ClientId,
     /// The request's serial number.
@@ -95,7 +95,7 @@ pub struct Request {
 
 /// A client's read that does not go through the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Read {
+pub struct PendingClientRead {
     /// The requesting client.
     pub client: ClientId,
     /// The request's serial number.
@@ -110,7 +110,7 @@ impl Server {
     pub fn new(node: Node, disk: Disk) -> Server {
         Server {
             node,
-            store: Store::default(),
+            store: KvStore::default(),
             applied: Index(0),
             up: false,
             paused: false,
@@ -126,22 +126,22 @@ impl Server {
             held: Vec::new(),
             inbox: Vec::new(),
             heard: None,
-            synced: Token(0),
+            synced: WriteToken(0),
             fired: (Term(0), 0),
-            told: None,
-            drawn: None,
+            cached_summary: None,
+            cached_sample: None,
         }
     }
 
     /// The timer, if it runs.
     #[must_use]
-    pub fn timer(&self, timer: Timer) -> Option<Running> {
+    pub fn timer(&self, timer: Timer) -> Option<RunningTimer> {
         self.timers[timer as usize]
     }
 
     /// Returns the last durable write. Waiting messages are sent only when this advances.
     #[must_use]
-    pub fn synced(&self) -> Token {
+    pub fn synced(&self) -> WriteToken {
         self.synced
     }
 
@@ -150,30 +150,30 @@ impl Server {
     #[must_use]
     pub fn next_timer(&self) -> Option<(u64, Timer)> {
         let known = self.next_fires < u64::MAX;
-        known.then(|| (self.next_fires / PLACES, Timer::ALL[(self.next_fires % PLACES) as usize]))
+        known.then(|| (self.next_fires / TIMER_COUNT, Timer::ALL[(self.next_fires % TIMER_COUNT) as usize]))
     }
 
     /// Restarts or stops a timer, and returns its previous state.
-    pub(super) fn put_timer(&mut self, timer: Timer, running: Option<Running>) -> Option<Running> {
+    pub(super) fn put_timer(&mut self, timer: Timer, running: Option<RunningTimer>) -> Option<RunningTimer> {
         let before = std::mem::replace(&mut self.timers[timer as usize], running);
         let place = timer.place();
-        self.fires[place] = running.map_or(u64::MAX, |running| running.fires_us * PLACES + place as u64);
+        self.fires[place] = running.map_or(u64::MAX, |running| running.fires_us * TIMER_COUNT + place as u64);
         self.next_fires = self.fires.iter().fold(u64::MAX, |first, fires| first.min(*fires));
         before
     }
 
     /// Returns the random sample for the election timeout. It changes only when a timeout fires or the term
     /// changes.
-    pub(super) fn election_draw(&mut self, seed: Seed) -> u64 {
+    pub(super) fn election_sample(&mut self, seed: Seed) -> u64 {
         let term = self.node.term();
         let fired = if self.fired.0 == term { self.fired.1 } else { 0 };
         let name = (term, fired);
-        match self.drawn {
+        match self.cached_sample {
             Some((known, drawn)) if known == name => drawn,
             _ => {
                 let subject = u64::from(self.node.id().number());
-                let drawn = draw(seed, Purpose::ElectionTimeout, subject, term.0, fired);
-                self.drawn = Some((name, drawn));
+                let drawn = sample(seed, SamplePurpose::ElectionTimeout, subject, term.0, fired);
+                self.cached_sample = Some((name, drawn));
                 drawn
             }
         }
@@ -181,7 +181,7 @@ impl Server {
 
     /// Converts a duration on this server's clock to simulated time. The result is at least 1 µs, since a
     /// zero-length timer would fire for ever at one instant.
-    pub(super) fn by_its_clock(&self, length_us: u64) -> u64 {
+    pub(super) fn apply_clock_drift(&self, length_us: u64) -> u64 {
         if self.clock_ppm == 0 {
             return length_us.max(1);
         }
@@ -197,9 +197,9 @@ impl Server {
 
     /// Summarises the server's current state.
     #[must_use]
-    pub fn brief(&self) -> Brief {
+    pub fn summary(&self) -> ServerSummary {
         let node = &self.node;
-        Brief {
+        ServerSummary {
             up: self.up,
             paused: self.paused,
             role: node.role().name(),
@@ -218,26 +218,26 @@ impl Server {
     }
 
     /// Returns the state summary before an event. Nothing changes between events, so the cached one is valid.
-    pub(super) fn told(&mut self) -> Arc<Brief> {
+    pub(super) fn cached_summary(&mut self) -> Arc<ServerSummary> {
         debug_assert!(
-            self.told.as_ref().is_none_or(|told| **told == self.brief()),
+            self.cached_summary.as_ref().is_none_or(|told| **told == self.summary()),
             "an event that nobody watches has what was told before forgotten"
         );
-        self.told.clone().unwrap_or_else(|| self.tell())
+        self.cached_summary.clone().unwrap_or_else(|| self.refresh_summary())
     }
 
     /// Discards the cached summary, after events that did not update it.
-    pub(super) fn forget_told(&mut self) {
-        self.told = None;
+    pub(super) fn clear_cached_summary(&mut self) {
+        self.cached_summary = None;
     }
 
     /// Computes and caches the state summary. Later events share it until the state changes.
-    pub(super) fn tell(&mut self) -> Arc<Brief> {
-        Arc::clone(self.told.insert(Arc::new(self.brief())))
+    pub(super) fn refresh_summary(&mut self) -> Arc<ServerSummary> {
+        Arc::clone(self.cached_summary.insert(Arc::new(self.summary())))
     }
 
     /// Discards all volatile state, and restores the state machine from the node's snapshot.
-    pub(super) fn forget(&mut self, node: Node) {
+    pub(super) fn reset_volatile_state(&mut self, node: Node) {
         let disk = self.disk.clone();
         let Server { fired, retired, clock_ppm, up, .. } = *self;
         let mut server = Server { fired, retired, clock_ppm, ..Server::new(node, disk) };
@@ -248,7 +248,7 @@ impl Server {
                 // The snapshot was already decoded at the crash.
                 std::mem::take(&mut self.store)
             } else {
-                Store::decode(&snapshot.data).unwrap_or_default()
+                KvStore::decode(&snapshot.data).unwrap_or_default()
             };
             server.applied = server.node.applied();
         }

@@ -1,8 +1,8 @@
 //! The parameters of a run: cluster size, seed, options and rules.
 
-use super::options::Options;
+use super::options::SimOptions;
 use super::rng::Seed;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{MAX_SERVERS, Rules};
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ pub struct Setup {
     pub seed: Seed,
     /// Timings, network, disk, clients, and variants of the protocol.
     #[serde(default)]
-    pub options: Options,
+    pub options: SimOptions,
     /// The rules that are switched off.
     #[serde(default)]
     pub rules_off: Rules,
@@ -26,14 +26,14 @@ impl Setup {
     /// Servers S1 to S`servers`, and everything else as it is by default.
     #[must_use]
     pub fn new(servers: u8, seed: u64) -> Setup {
-        Setup { servers, seed: Seed(seed), options: Options::default(), rules_off: Rules::ALL_ON }
+        Setup { servers, seed: Seed(seed), options: SimOptions::default(), rules_off: Rules::ALL_ON }
     }
 
     /// Validates the setup.
     ///
     /// # Errors
-    /// When there are too few or too many servers, or by [`Options::check`].
-    pub fn check(&self) -> Result<(), Said> {
+    /// When there are too few or too many servers, or by [`SimOptions::check`].
+    pub fn check(&self) -> Result<(), LocalizedText> {
         if !(1..=MAX_SERVERS).contains(&self.servers) {
             return Err(say!(
                 "cannot-so-many-servers",
@@ -47,8 +47,8 @@ impl Setup {
     /// A stricter [`Setup::check`] for a newly entered setup, as opposed to one from a recording.
     ///
     /// # Errors
-    /// As [`Setup::check`], and by [`Options::check_new`].
-    pub fn check_new(&self) -> Result<(), Said> {
+    /// As [`Setup::check`], and by [`SimOptions::check_new`].
+    pub fn check_new(&self) -> Result<(), LocalizedText> {
         self.check().and_then(|()| self.options.check_new())
     }
 }
@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn the_presets_make_sense_and_draw_no_warning() {
-        for options in [Options::default(), Options::raftscope()] {
+        for options in [SimOptions::default(), SimOptions::raftscope()] {
             assert_eq!(options.check(), Ok(()));
             assert_eq!(options.warnings(), [] as [String; 0]);
         }
@@ -69,8 +69,8 @@ mod tests {
 
     #[test]
     fn what_makes_no_sense_is_refused_or_warned_about_in_a_sentence() {
-        let set = |change: fn(&mut Options)| {
-            let mut options = Options::default();
+        let set = |change: fn(&mut SimOptions)| {
+            let mut options = SimOptions::default();
             change(&mut options);
             options
         };
@@ -82,7 +82,7 @@ mod tests {
         assert!(set(|o| o.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed"));
         assert!(set(|o| o.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range"));
         assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
-        let told = |options: Options| options.check().unwrap_err().to_string();
+        let told = |options: SimOptions| options.check().unwrap_err().to_string();
         assert_eq!(
             told(set(|o| o.link.loss_ppm = 2_000_000)),
             "200% is out of range for loss; use 0% to 100%"

@@ -1,10 +1,10 @@
 //! The workload of background clients, which send random requests at a fixed rate.
 
 use super::bounds::SPAN_US_MAX;
-use super::names::ClientId;
+use super::ids::ClientId;
 use super::options::is_off;
-use super::rng::{Purpose, Seed, draw, happens, within};
-use crate::i18n::{Arg, Said, say};
+use super::rng::{SamplePurpose, Seed, happens, sample, within};
+use crate::i18n::{LocalizedText, TextArgument, say};
 use crate::kv::Op;
 use crate::raft::ReadMode;
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ const KEYS_MAX: u32 = 1000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Workload {
-    /// How many clients there are, from C2 on; 0: the workload ends, and [`super::Options::workload_every_us`]
+    /// How many clients there are, from C2 on; 0: the workload ends, and [`super::SimOptions::workload_every_us`]
     /// is in force again.
     pub clients: u8,
     /// The interval between a client's requests, in microseconds. A client skips its turn while it awaits an
@@ -80,7 +80,7 @@ impl Workload {
     ///
     /// # Errors
     /// When a number is out of bounds.
-    pub fn check(&self) -> Result<(), Said> {
+    pub fn check(&self) -> Result<(), LocalizedText> {
         let million = 1_000_000;
         let (reads, increments) = (self.reads_ppm, self.increments_ppm);
         match self {
@@ -89,7 +89,7 @@ impl Workload {
                 Err(say!("cannot-so-many-clients", most = u64::from(BACKGROUND_MAX)))
             }
             Workload { every_us, .. } if !(EVERY_US_MIN..=SPAN_US_MAX).contains(every_us) => {
-                Err(say!("cannot-ask-so-often", every = Arg::Time(*every_us)))
+                Err(say!("cannot-ask-so-often", every = TextArgument::Time(*every_us)))
             }
             Workload { keys, .. } if !(1..=KEYS_MAX).contains(keys) => {
                 Err(say!("cannot-so-many-keys", keys = u64::from(*keys), most = u64::from(KEYS_MAX)))
@@ -102,7 +102,7 @@ impl Workload {
 
     /// Samples the operation for a client's request with this serial number.
     pub(super) fn op(&self, seed: Seed, client: ClientId, serial: u32) -> Op {
-        let word = |k| draw(seed, Purpose::Workload, u64::from(client.0), u64::from(serial), k);
+        let word = |k| sample(seed, SamplePurpose::Workload, u64::from(client.0), u64::from(serial), k);
         let last = u64::from(self.keys.saturating_sub(1));
         let number = match self.hot_ppm {
             Some(hot_ppm) if last == 0 || happens(word(1), hot_ppm) => 0,

@@ -2,39 +2,39 @@
 //! and notifies an observer.
 
 use super::client::Client;
-use super::content::{Answer, Content, DropReason};
 use super::disk::Disk;
-use super::event::{Change, Event, EventId, Stepped, TookEffect, What};
-use super::names::{ClientId, Endpoint, PacketName};
-use super::net::{Network, Packet};
-use super::options::Options;
-use super::rng::Shape;
-use super::schedule::Schedules;
-use super::server::{Request, Running, Server, Waiting};
+use super::event::{Event, EventId, EventKind, ExecutedCommand, ServerChange, StepReport};
+use super::fault_schedule::FaultSchedules;
+use super::ids::{ClientId, Endpoint, PacketName};
+use super::network::{Network, Packet};
+use super::options::SimOptions;
+use super::packet_content::{ClientReply, DropReason, PacketContent};
+use super::rng::DistributionShape;
+use super::server::{MessageAwaitingWrite, ProposedRequest, RunningTimer, Server};
 use super::setup::Setup;
 use super::workload::Workload;
-use crate::kv::{Command, Output};
+use crate::kv::{KvCommand, KvOutput};
 use crate::raft::{
-    Durable, Effect, Guard, Index, Input, Message, Node, Observer, Refused, Role, RoleName, Rules, ServerId,
-    ServerSet, Timer, TimerRange, Token, Unobserved,
+    DurableState, Effect, Guard, GuardObserver, Index, Input, Message, Node, RefusalReason, Role, RoleName,
+    Rules, ServerId, ServerSet, Timer, TimerRange, Unobserved, WriteToken,
 };
-use event_queue::{Agenda, Due, Kind};
-use guest::Guests;
+use event_queue::{DueEvent, DueKind, EventQueue};
+use guest::GuestDriver;
 use std::sync::Arc;
 
-mod act;
+mod actions;
 mod clients;
 mod event_queue;
 pub mod guest;
-mod machine;
-mod mirror;
-mod schedules;
+mod guest_step;
+mod scheduled_faults;
+mod state_machine;
 
-/// Observes a world. It receives each rule check as it is made ([`Observer`]), and then the finished event.
-pub trait Watch: Observer {
-    /// Called after each step. `event` is built only if [`Observer::watches`] is true. Its guards are empty,
+/// Observes a world. It receives each rule check as it is made ([`GuardObserver`]), and then the finished event.
+pub trait WorldObserver: GuardObserver {
+    /// Called after each step. `event` is built only if [`GuardObserver::watches`] is true. Its guards are empty,
     /// since the observer has already received them.
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>);
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>);
 
     /// Whether the observer needs [`Event::change`], which costs a copy of each state that a server passes
     /// through.
@@ -43,40 +43,40 @@ pub trait Watch: Observer {
     }
 }
 
-/// Receives each finished event together with its rule checks. Wrap it in [`Anyone`] to pass it to a world.
-pub trait Audience {
+/// Receives each finished event together with its rule checks. Wrap it in [`DynEventSink`] to pass it to a world.
+pub trait EventSink {
     /// Whether the sink wants events and rule checks to be recorded.
     fn watches(&self) -> bool;
 
     /// Called after each step. The sink may take the rule checks out of `guards`, which is cleared
     /// afterwards.
-    fn hear(&mut self, world: &World, step: &Stepped, event: Option<Event>, guards: &mut Vec<Guard>);
+    fn hear(&mut self, world: &World, step: &StepReport, event: Option<Event>, guards: &mut Vec<Guard>);
 }
 
-impl Audience for Unobserved {
+impl EventSink for Unobserved {
     fn watches(&self) -> bool {
         false
     }
 
-    fn hear(&mut self, _: &World, _: &Stepped, _: Option<Event>, _: &mut Vec<Guard>) {}
+    fn hear(&mut self, _: &World, _: &StepReport, _: Option<Event>, _: &mut Vec<Guard>) {}
 }
 
-/// Adapts any [`Audience`] to [`Watch`]. The world's generic code is then compiled once for all sinks, at the
+/// Adapts any [`EventSink`] to [`WorldObserver`]. The world's generic code is then compiled once for all sinks, at the
 /// cost of a dynamic call per event.
-pub struct Anyone<'a> {
+pub struct DynEventSink<'a> {
     watches: bool,
-    audience: &'a mut dyn Audience,
+    sink: &'a mut dyn EventSink,
     guards: &'a mut Vec<Guard>,
 }
 
-impl<'a> Anyone<'a> {
+impl<'a> DynEventSink<'a> {
     /// Wraps a sink. `guards` is a reusable buffer for the rule checks of a step.
-    pub fn of(audience: &'a mut dyn Audience, guards: &'a mut Vec<Guard>) -> Anyone<'a> {
-        Anyone { watches: audience.watches(), audience, guards }
+    pub fn of(audience: &'a mut dyn EventSink, guards: &'a mut Vec<Guard>) -> DynEventSink<'a> {
+        DynEventSink { watches: audience.watches(), sink: audience, guards }
     }
 }
 
-impl Observer for Anyone<'_> {
+impl GuardObserver for DynEventSink<'_> {
     fn watches(&self) -> bool {
         self.watches
     }
@@ -86,15 +86,15 @@ impl Observer for Anyone<'_> {
     }
 }
 
-impl Watch for Anyone<'_> {
-    fn happened(&mut self, world: &World, step: &Stepped, event: Option<Event>) {
-        self.audience.hear(world, step, event, self.guards);
+impl WorldObserver for DynEventSink<'_> {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+        self.sink.hear(world, step, event, self.guards);
         self.guards.clear();
     }
 }
 
-impl Watch for Unobserved {
-    fn happened(&mut self, _: &World, _: &Stepped, _: Option<Event>) {}
+impl WorldObserver for Unobserved {
+    fn happened(&mut self, _: &World, _: &StepReport, _: Option<Event>) {}
 }
 
 /// A simulated cluster: servers, disks, network, clients and virtual time.
@@ -102,7 +102,7 @@ impl Watch for Unobserved {
 pub struct World {
     setup: Setup,
     rules: Rules,
-    options: Options,
+    options: SimOptions,
     now_us: u64,
     /// The number of events at the current time, not counting actions.
     at_instant: u32,
@@ -110,29 +110,29 @@ pub struct World {
     manual: bool,
     servers: Vec<Server>,
     /// The guests: servers that run somebody else's code, through `guests`.
-    seats: ServerSet,
-    guests: Option<Arc<dyn Guests>>,
+    guest_ids: ServerSet,
+    guests: Option<Arc<dyn GuestDriver>>,
     is_black_box: bool,
-    agenda: Agenda,
+    event_queue: EventQueue,
     network: Network,
     clients: Vec<Client>,
-    schedules: Schedules,
+    schedules: FaultSchedules,
     /// The background workload, if an action has overridden the one in the options.
     workload: Option<Workload>,
     /// A reusable buffer for a step's effects. Empty between steps.
     effects: Vec<Effect>,
     /// The session commands executed in the current event.
-    took_effect: Vec<TookEffect>,
+    took_effect: Vec<ExecutedCommand>,
     /// The event being built. `None` if the observer wants no events.
-    told: Option<Event>,
-    /// Whether the servers' cached summaries may be stale, because an event ran without a [`Change`].
-    unseen: bool,
+    current_event: Option<Event>,
+    /// Whether the servers' cached summaries may be stale, because an event ran without a [`ServerChange`].
+    summaries_stale: bool,
     /// The last applied command, encoded and decoded. The next server usually applies the same one.
-    applied: Option<(Arc<[u8]>, Arc<Command>)>,
+    last_decoded: Option<(Arc<[u8]>, Arc<KvCommand>)>,
 }
 
 /// The facts collected while an event is processed.
-struct Draft {
+struct EventDraft {
     id: EventId,
     server: Option<ServerId>,
     client: Option<ClientId>,
@@ -142,7 +142,7 @@ struct Draft {
     /// The client's request that is being proposed.
     request: Option<(ClientId, u32)>,
     /// The server that declined a request, and its reason.
-    refused: Option<(ServerId, Refused)>,
+    refused: Option<(ServerId, RefusalReason)>,
     /// Whether the server wants a snapshot of its state machine.
     snapshot_due: bool,
 }
@@ -157,7 +157,7 @@ impl World {
 
     /// The options in force.
     #[must_use]
-    pub fn options(&self) -> &Options {
+    pub fn options(&self) -> &SimOptions {
         &self.options
     }
 
@@ -238,7 +238,7 @@ impl World {
 
     /// The schedules that inject periodic faults.
     #[must_use]
-    pub fn schedules(&self) -> &Schedules {
+    pub fn schedules(&self) -> &FaultSchedules {
         &self.schedules
     }
 
@@ -251,7 +251,7 @@ impl World {
     /// Returns the time of the next event, in microseconds. In manual mode, only disk writes count.
     #[must_use]
     pub fn next_us(&self) -> Option<u64> {
-        self.next().map(Due::at_us)
+        self.next_due().map(DueEvent::at_us)
     }
 }
 
@@ -274,7 +274,7 @@ impl World {
     /// whether it is up.
     pub(super) fn with_disks(
         setup: &Setup,
-        disks: Vec<Durable>,
+        disks: Vec<DurableState>,
         adjust: impl Fn(ServerId, Node) -> (Node, bool),
     ) -> World {
         assert_eq!(setup.check(), Ok(()), "a setup is checked before a world is made of it");
@@ -290,18 +290,18 @@ impl World {
             events: 0,
             manual: false,
             servers: Vec::new(),
-            seats: ServerSet::EMPTY,
+            guest_ids: ServerSet::EMPTY,
             is_black_box: false,
             guests: None,
-            agenda: Agenda::new(),
+            event_queue: EventQueue::new(),
             clients: vec![Client::new(ClientId::PERSON, first), Client::new(ClientId::SECOND, first)],
-            schedules: Schedules::default(),
+            schedules: FaultSchedules::default(),
             workload: None,
             effects: Vec::new(),
             took_effect: Vec::new(),
-            told: None,
-            unseen: false,
-            applied: None,
+            current_event: None,
+            summaries_stale: false,
+            last_decoded: None,
         };
 
         let mut up = ServerSet::EMPTY;
@@ -319,10 +319,10 @@ impl World {
         }
 
         for slot in 0..world.servers.len() {
-            world.plan(slot);
+            world.reschedule(slot);
         }
         world.schedule_workload();
-        world.agenda.put_clients(&world.clients);
+        world.event_queue.put_clients(&world.clients);
         world
     }
 
@@ -330,10 +330,10 @@ impl World {
     fn start_server(&mut self, id: ServerId) {
         let mut sink = Unobserved;
         let mut guards = Vec::new();
-        let mut observer = Anyone::of(&mut sink, &mut guards);
+        let mut observer = DynEventSink::of(&mut sink, &mut guards);
 
         self.servers[id.slot()].up = true;
-        let mut draft = self.draft(Some(id));
+        let mut draft = self.new_draft(Some(id));
         // Starting up does not count as an event.
         self.events = 0;
 
@@ -353,46 +353,46 @@ impl World {
     ///
     /// Events at the same time are ordered: disk writes, message arrivals in the order of sending, timers,
     /// clients, and fault schedules. Other ties go to the lowest number.
-    pub fn step<W: Watch>(&mut self, observer: &mut W) -> Option<EventId> {
-        let next = self.next()?;
-        self.happen(next, observer)
+    pub fn step<W: WorldObserver>(&mut self, observer: &mut W) -> Option<EventId> {
+        let next = self.next_due()?;
+        self.process_due(next, observer)
     }
 
     /// Like [`World::step`], but only if the next event is before `at_us`, or among the first `k` events at
     /// that time.
-    pub fn step_before<W: Watch>(&mut self, at_us: u64, k: u32, observer: &mut W) -> Option<EventId> {
-        let next = self.next()?;
+    pub fn step_before<W: WorldObserver>(&mut self, at_us: u64, k: u32, observer: &mut W) -> Option<EventId> {
+        let next = self.next_due()?;
         let next_k = if next.at_us() > self.now_us { 0 } else { self.at_instant };
-        if (next.at_us(), next_k) < (at_us, k) { self.happen(next, observer) } else { None }
+        if (next.at_us(), next_k) < (at_us, k) { self.process_due(next, observer) } else { None }
     }
 
     /// Advances the clock to a due event, and processes it.
-    fn happen<W: Watch>(&mut self, next: Due, observer: &mut W) -> Option<EventId> {
+    fn process_due<W: WorldObserver>(&mut self, next: DueEvent, observer: &mut W) -> Option<EventId> {
         self.pass_to(next.at_us());
         self.at_instant += 1;
 
-        match next.what() {
-            (Kind::Write, slot) => self.finish_write(slot, observer),
-            (Kind::Arrival, _) => self.arrive(observer),
-            (Kind::Timer, slot) => {
+        match next.kind_and_slot() {
+            (DueKind::Write, slot) => self.finish_write(slot, observer),
+            (DueKind::Arrival, _) => self.arrive(observer),
+            (DueKind::Timer, slot) => {
                 let (_, timer) = self.servers[slot].next_timer()?;
                 Some(self.fire(self.servers[slot].node.id(), timer, None, observer))
             }
             // Each client has two slots: an even one for its timeout, and an odd one for its next background
             // request.
-            (Kind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, observer),
-            (Kind::Client, turn) => Some(self.tick(turn / 2, observer)),
-            (Kind::Schedule, _) => self.do_scheduled(observer),
+            (DueKind::Client, turn) if turn % 2 == 0 => self.wake(turn / 2, observer),
+            (DueKind::Client, turn) => Some(self.tick(turn / 2, observer)),
+            (DueKind::Schedule, _) => self.do_scheduled(observer),
         }
     }
 
     /// Processes all events up to `until_us`, and advances the clock to that time. In manual mode the clock
     /// does not move.
-    pub fn run_until<W: Watch>(&mut self, until_us: u64, observer: &mut W) {
-        while let Some(next) = self.next()
+    pub fn run_until<W: WorldObserver>(&mut self, until_us: u64, observer: &mut W) {
+        while let Some(next) = self.next_due()
             && next.at_us() <= until_us
         {
-            self.happen(next, observer);
+            self.process_due(next, observer);
         }
 
         if !self.manual {
@@ -409,67 +409,71 @@ impl World {
     }
 
     #[inline]
-    fn next(&self) -> Option<Due> {
+    fn next_due(&self) -> Option<DueEvent> {
         if self.manual {
             let slot = self
                 .servers
                 .iter()
                 .position(|server| server.is_active() && server.disk.next_done_us().is_some())?;
-            return Some(Due::new(self.now_us, Kind::Write, slot));
+            return Some(DueEvent::new(self.now_us, DueKind::Write, slot));
         }
 
         debug_assert!(
-            self.agenda.is_of(&self.servers, &self.clients),
+            self.event_queue.is_up_to_date(&self.servers, &self.clients),
             "a change of a server or a client notes what it does next"
         );
 
         let arrives_us = self.network.next_arrival_us().unwrap_or(u64::MAX);
-        let arrival = Due::new(arrives_us, Kind::Arrival, 0);
-        let others = arrival.min(Due::new(self.schedules.next_us(), Kind::Schedule, 0));
-        let next = others.min(self.agenda.first());
+        let arrival = DueEvent::new(arrives_us, DueKind::Arrival, 0);
+        let others = arrival.min(DueEvent::new(self.schedules.next_us(), DueKind::Schedule, 0));
+        let next = others.min(self.event_queue.first());
 
-        let next = if next.at_us() < self.now_us { self.next_missed(others) } else { next };
+        let next = if next.at_us() < self.now_us { self.next_overdue(others) } else { next };
         (!next.never_comes()).then_some(next)
     }
 
     /// Picks the next event when a resumed server has overdue ones. Overdue timers count as due now, so the
     /// messages that waited for the server come first.
     #[cold]
-    fn next_missed(&self, others: Due) -> Due {
+    fn next_overdue(&self, others: DueEvent) -> DueEvent {
         let timer = event_queue::first_timer(&self.servers).not_before(self.now_us);
-        let next = event_queue::first_write(&self.servers).min(self.agenda.clients()).min(others).min(timer);
+        let next =
+            event_queue::first_write(&self.servers).min(self.event_queue.clients()).min(others).min(timer);
         next.not_before(self.now_us)
     }
 
     // Events that need no action: writes, timers and arrivals.
 
-    fn finish_write<W: Watch>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
+    fn finish_write<W: WorldObserver>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
         let id = self.servers[slot].node.id();
         let server = &mut self.servers[slot];
         let (token, cause, last) = server.disk.finish(self.now_us)?;
         server.synced = token;
-        self.plan(slot);
+        self.reschedule(slot);
 
-        let mut draft = self.begin(Some(id), [Some(cause), None], || What::Synced { token }, observer);
+        let mut draft =
+            self.begin_event(Some(id), [Some(cause), None], || EventKind::Synced { token }, observer);
         self.release_waiting(id, token, draft.id);
         self.on_server(id, Input::Persisted(token, last), &mut draft, observer);
-        Some(self.close(&draft, observer))
+        Some(self.finish_event(&draft, observer))
     }
 
     /// Sends the messages that waited for this write or an earlier one.
-    fn release_waiting(&mut self, id: ServerId, token: Token, event: EventId) {
+    fn release_waiting(&mut self, id: ServerId, token: WriteToken, event: EventId) {
         if self.servers[id.slot()].waiting.is_empty() {
             return;
         }
 
         let mut waiting = std::mem::take(&mut self.servers[id.slot()].waiting);
-        for Waiting { message, cause, .. } in waiting.extract_if(.., |waiting| waiting.after <= token) {
+        for MessageAwaitingWrite { message, cause, .. } in
+            waiting.extract_if(.., |waiting| waiting.after <= token)
+        {
             self.send(message, cause, Some(event));
         }
         self.servers[id.slot()].waiting = waiting;
     }
 
-    fn fire<W: Watch>(
+    fn fire<W: WorldObserver>(
         &mut self,
         id: ServerId,
         timer: Timer,
@@ -484,15 +488,15 @@ impl World {
         }
 
         let causes = [running.map(|running| running.cause), manual_cause];
-        self.plan(id.slot());
+        self.reschedule(id.slot());
 
-        let mut draft = self.begin(Some(id), causes, || What::Fired { timer }, observer);
+        let mut draft = self.begin_event(Some(id), causes, || EventKind::Fired { timer }, observer);
         self.on_server(id, Input::Fired(timer), &mut draft, observer);
-        self.close(&draft, observer)
+        self.finish_event(&draft, observer)
     }
 
     /// Handles the next arriving message: drops it, queues it for a paused server, or delivers it.
-    fn arrive<W: Watch>(&mut self, observer: &mut W) -> Option<EventId> {
+    fn arrive<W: WorldObserver>(&mut self, observer: &mut W) -> Option<EventId> {
         let Packet { name: PacketName { from, to, .. }, doomed, .. } = self.network.next_to_arrive()?;
         let receiver = to.server().map(|id| &self.servers[id.slot()]);
         let lost = if doomed.is_some() {
@@ -506,7 +510,7 @@ impl World {
         };
 
         if lost.is_some() || receiver.is_some_and(|server| server.paused) {
-            return self.stop(lost, observer);
+            return self.drop_or_queue(lost, observer);
         }
 
         let Packet { name, content, cause, also, .. } = self.network.take_next()?;
@@ -514,69 +518,85 @@ impl World {
     }
 
     /// Drops the next message if it is `lost`, and otherwise puts it into its paused receiver's inbox.
-    fn stop<W: Watch>(&mut self, lost: Option<DropReason>, observer: &mut W) -> Option<EventId> {
+    fn drop_or_queue<W: WorldObserver>(
+        &mut self,
+        lost: Option<DropReason>,
+        observer: &mut W,
+    ) -> Option<EventId> {
         let packet = self.network.take_next()?;
         let name = packet.name;
         let build_kind = || match lost {
-            Some(reason) => What::Dropped { message: name, content: packet.content.clone(), reason },
-            None => What::Queued { message: name, content: packet.content.clone() },
+            Some(reason) => EventKind::Dropped { message: name, content: packet.content.clone(), reason },
+            None => EventKind::Queued { message: name, content: packet.content.clone() },
         };
 
-        let draft = self.begin(None, [Some(packet.cause), packet.also], build_kind, observer);
+        let draft = self.begin_event(None, [Some(packet.cause), packet.also], build_kind, observer);
         if let (None, Some(id)) = (lost, name.to.server()) {
             self.servers[id.slot()].inbox.push(packet);
         }
-        Some(self.close(&draft, observer))
+        Some(self.finish_event(&draft, observer))
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn deliver<W: Watch>(
+    fn deliver<W: WorldObserver>(
         &mut self,
         name: PacketName,
-        content: Content,
+        content: PacketContent,
         causes: [Option<EventId>; 2],
         observer: &mut W,
     ) -> EventId {
-        let build_kind = || What::Delivered { message: name, content: content.clone() };
-        let mut draft = self.begin(name.to.server(), causes, build_kind, observer);
+        let build_kind = || EventKind::Delivered { message: name, content: content.clone() };
+        let mut draft = self.begin_event(name.to.server(), causes, build_kind, observer);
 
         // Each kind of content travels only between the matching kinds of endpoint.
         match content {
-            Content::Raft(message) => {
+            PacketContent::Raft(message) => {
                 if let Endpoint::Server(id) = name.to {
                     self.servers[id.slot()].heard = Some((message.from, self.now_us));
                     self.on_server(id, Input::Received(message), &mut draft, observer);
                 }
             }
-            Content::Request { serial, op, session, mode } => {
+            PacketContent::Request { serial, op, session, mode } => {
                 if let (Endpoint::Client(client), Endpoint::Server(id)) = (name.from, name.to) {
-                    let command = Command { client: client.0, serial, session, op };
+                    let command = KvCommand { client: client.0, serial, session, op };
                     self.receive_request(id, client, command, mode, &mut draft, observer);
                 }
             }
-            Content::Response { serial, answer } => {
+            PacketContent::Response { serial, answer } => {
                 if let (Endpoint::Server(from), Endpoint::Client(client)) = (name.from, name.to) {
-                    self.hear(client, from, serial, answer, &mut draft);
+                    self.on_client_answer(client, from, serial, answer, &mut draft);
                 }
             }
         }
 
-        self.close(&draft, observer)
+        self.finish_event(&draft, observer)
     }
 
     // Stepping a server, and carrying out its effects.
 
     /// Feeds one input to a server, and carries out the effects, including held requests and a due snapshot.
-    fn on_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, observer: &mut W) {
+    fn on_server<W: WorldObserver>(
+        &mut self,
+        id: ServerId,
+        input: Input,
+        draft: &mut EventDraft,
+        observer: &mut W,
+    ) {
         self.step_server(id, input, draft, observer);
-        self.go_on_with_held(id, draft, observer);
+        self.propose_held(id, draft, observer);
         if std::mem::take(&mut draft.snapshot_due) {
             self.take_snapshot(id, draft, observer);
         }
     }
 
-    fn step_server<W: Watch>(&mut self, id: ServerId, input: Input, draft: &mut Draft, observer: &mut W) {
-        if self.guests.is_some() && self.seats.contains(id) {
+    fn step_server<W: WorldObserver>(
+        &mut self,
+        id: ServerId,
+        input: Input,
+        draft: &mut EventDraft,
+        observer: &mut W,
+    ) {
+        if self.guests.is_some() && self.guest_ids.contains(id) {
             return self.step_guest(id, &input, draft, observer);
         }
 
@@ -599,15 +619,21 @@ impl World {
 
     /// Updates a server's entry in the event queue, after one of its timers or writes has begun or ended.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn plan(&mut self, slot: usize) {
-        self.agenda.put(slot, &self.servers[slot]);
+    fn reschedule(&mut self, slot: usize) {
+        self.event_queue.put(slot, &self.servers[slot]);
     }
 
-    fn carry_out<W: Watch>(&mut self, id: ServerId, effect: Effect, draft: &mut Draft, observer: &mut W) {
+    fn carry_out<W: WorldObserver>(
+        &mut self,
+        id: ServerId,
+        effect: Effect,
+        draft: &mut EventDraft,
+        observer: &mut W,
+    ) {
         let server = &mut self.servers[id.slot()];
         match effect {
             Effect::Persist(write) => {
-                if let Some(event) = &mut self.told {
+                if let Some(event) = &mut self.current_event {
                     event.wrote = Some(write.token);
                 }
 
@@ -619,42 +645,42 @@ impl World {
                 draft.log_from = draft.log_from.into_iter().chain(from).min();
 
                 server.disk.begin(write, self.options.fsync, self.now_us, draft.id);
-                self.plan(id.slot());
+                self.reschedule(id.slot());
             }
             Effect::Send(message, Some(after)) if after > server.synced => {
-                if let Some(event) = &mut self.told {
+                if let Some(event) = &mut self.current_event {
                     event.waiting += 1;
                 }
-                server.waiting.push(Waiting { message, after, cause: draft.id });
+                server.waiting.push(MessageAwaitingWrite { message, after, cause: draft.id });
             }
             Effect::Send(message, _) => self.send(message, draft.id, None),
             Effect::SetTimer(timer, range) => self.set_timer(id, timer, range, draft.id),
             Effect::CancelTimer(timer) => {
                 server.put_timer(timer, None);
-                self.plan(id.slot());
+                self.reschedule(id.slot());
             }
             Effect::Apply(upto) => self.apply(id, upto, draft.id, observer),
             Effect::Restore(snapshot) => self.restore(id, &snapshot, observer),
             Effect::TakeSnapshot => draft.snapshot_due = true,
             Effect::Accepted(index, term) => {
                 if let Some((client, serial)) = draft.request {
-                    server.requests.insert(index, Request { client, serial, term });
+                    server.requests.insert(index, ProposedRequest { client, serial, term });
                 }
             }
             Effect::NotLeader(leader) => {
                 if let Some((client, serial)) = draft.request {
-                    self.answer(id, client, serial, Answer::NotLeader(leader), draft.id);
+                    self.answer(id, client, serial, ClientReply::NotLeader(leader), draft.id);
                 }
             }
             Effect::Refused(why) => draft.refused = Some((id, why)),
             Effect::ReadReady(read) => self.answer_read(
                 id,
                 read,
-                |key, store| Answer::Done(Output::Value(store.get(key).map(str::to_string))),
+                |key, store| ClientReply::Done(KvOutput::Value(store.get(key).map(str::to_string))),
                 draft.id,
             ),
             Effect::ReadRefused(read, leader) => {
-                self.answer_read(id, read, |_, _| Answer::NotLeader(leader), draft.id);
+                self.answer_read(id, read, |_, _| ClientReply::NotLeader(leader), draft.id);
             }
         }
     }
@@ -662,22 +688,22 @@ impl World {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn send(&mut self, message: Message, cause: EventId, also: Option<EventId>) {
         let link = (Endpoint::Server(message.from), Endpoint::Server(message.to));
-        let name = self.network.send(link, Content::Raft(message), self.now_us, cause, also);
-        self.tell_sent(name);
+        let name = self.network.send(link, PacketContent::Raft(message), self.now_us, cause, also);
+        self.record_sent(name);
     }
 
     #[inline]
-    fn tell_sent(&mut self, name: PacketName) {
-        if let Some(event) = &mut self.told {
+    fn record_sent(&mut self, name: PacketName) {
+        if let Some(event) = &mut self.current_event {
             event.sent.push(name);
         }
     }
 
-    fn answer(&mut self, id: ServerId, client: ClientId, serial: u32, answer: Answer, event: EventId) {
+    fn answer(&mut self, id: ServerId, client: ClientId, serial: u32, answer: ClientReply, event: EventId) {
         let link = (Endpoint::Server(id), Endpoint::Client(client));
-        let content = Content::Response { serial, answer };
+        let content = PacketContent::Response { serial, answer };
         let name = self.network.send(link, content, self.now_us, event, None);
-        self.tell_sent(name);
+        self.record_sent(name);
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
@@ -687,48 +713,49 @@ impl World {
         let length_us = if min_us == max_us {
             min_us
         } else {
-            Shape::Uniform.within(server.election_draw(self.setup.seed), min_us, max_us)
+            DistributionShape::Uniform.within(server.election_sample(self.setup.seed), min_us, max_us)
         };
 
-        let fires_us = self.now_us + server.by_its_clock(length_us);
-        server.put_timer(timer, Some(Running { from_us: self.now_us, fires_us, cause }));
-        self.plan(id.slot());
+        let fires_us = self.now_us + server.apply_clock_drift(length_us);
+        server.put_timer(timer, Some(RunningTimer { from_us: self.now_us, fires_us, cause }));
+        self.reschedule(id.slot());
     }
 
     // Building events for the observer.
 
     /// Begins an event. `build_kind` is called only if the observer wants events.
     #[inline]
-    fn begin<W: Watch>(
+    fn begin_event<W: WorldObserver>(
         &mut self,
         server: Option<ServerId>,
         causes: [Option<EventId>; 2],
-        build_kind: impl FnOnce() -> What,
+        build_kind: impl FnOnce() -> EventKind,
         observer: &W,
-    ) -> Draft {
-        let draft = self.draft(server);
+    ) -> EventDraft {
+        let draft = self.new_draft(server);
         let compares = observer.watches() && observer.compares();
-        self.unseen |= !compares;
+        self.summaries_stale |= !compares;
 
         if observer.watches() {
-            let change = if compares { self.unchanged(server) } else { None };
-            self.told = Some(Event::new(draft.id, self.now_us, build_kind(), server, causes, change));
+            let change = if compares { self.state_before(server) } else { None };
+            self.current_event =
+                Some(Event::new(draft.id, self.now_us, build_kind(), server, causes, change));
         }
         draft
     }
 
     /// Captures the server's state before an event.
-    fn unchanged(&mut self, server: Option<ServerId>) -> Option<Change> {
-        if std::mem::take(&mut self.unseen) {
-            self.servers.iter_mut().for_each(Server::forget_told);
+    fn state_before(&mut self, server: Option<ServerId>) -> Option<ServerChange> {
+        if std::mem::take(&mut self.summaries_stale) {
+            self.servers.iter_mut().for_each(Server::clear_cached_summary);
         }
-        server.map(|id| Change::none(self.servers[id.slot()].told()))
+        server.map(|id| ServerChange::none(self.servers[id.slot()].cached_summary()))
     }
 
-    fn draft(&mut self, server: Option<ServerId>) -> Draft {
+    fn new_draft(&mut self, server: Option<ServerId>) -> EventDraft {
         let id = EventId(self.events);
         self.events += 1;
-        Draft {
+        EventDraft {
             id,
             server,
             client: None,
@@ -743,26 +770,27 @@ impl World {
 
     /// Ends an event, and reports it to the observer.
     #[inline]
-    fn close<W: Watch>(&mut self, draft: &Draft, observer: &mut W) -> EventId {
-        let Draft { id, server, client, acted, log_from, reborn, .. } = *draft;
-        let event = if observer.watches() { self.event(draft) } else { None };
+    fn finish_event<W: WorldObserver>(&mut self, draft: &EventDraft, observer: &mut W) -> EventId {
+        let EventDraft { id, server, client, acted, log_from, reborn, .. } = *draft;
+        let event = if observer.watches() { self.take_event(draft) } else { None };
         let took_effect = &self.took_effect[..];
-        let step = Stepped { event: id, server, client, acted, log_from, reborn, took_effect };
+        let step = StepReport { event: id, server, client, acted, log_from, reborn, took_effect };
 
         observer.happened(self, &step, event);
         self.took_effect.clear();
         id
     }
 
-    fn event(&mut self, draft: &Draft) -> Option<Event> {
-        if let (Some(id), Some(Event { change: Some(change), .. })) = (draft.server, &mut self.told) {
+    fn take_event(&mut self, draft: &EventDraft) -> Option<Event> {
+        if let (Some(id), Some(Event { change: Some(change), .. })) = (draft.server, &mut self.current_event)
+        {
             change.log_from = draft.log_from;
             let server = &mut self.servers[id.slot()];
-            if *change.after != server.brief() {
-                change.after = server.tell();
+            if *change.after != server.summary() {
+                change.after = server.refresh_summary();
             }
         }
 
-        self.told.take()
+        self.current_event.take()
     }
 }

@@ -2,8 +2,8 @@
 
 use super::checkpoints::Checkpoints;
 use super::document::{BranchData, Caption};
-use super::standing::{Comparison, Place, Standing};
-use super::{Recording, RecordingError, Run, SEMANTICS, Stamp, Tape};
+use super::replay_status::{DigestVerifier, ReplayStatus, RunPosition};
+use super::{Recording, RecordingError, Run, RunTimestamp, SEMANTICS, TermHistory};
 use crate::i18n::say;
 use crate::sim::Digest;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 pub struct BranchId(pub u32);
 
 /// Returns the numbered name of a branch that the user has not named.
-pub(super) fn numbered(BranchId(id): BranchId) -> String {
+pub(super) fn default_name(BranchId(id): BranchId) -> String {
     say!("branch-numbered", number = id).into()
 }
 
@@ -31,15 +31,15 @@ pub struct Branch {
     pub(super) recording: Recording,
     pub(super) captions: Arc<Vec<Caption>>,
     pub(super) checkpoints: Checkpoints,
-    pub(super) tape: Tape,
+    pub(super) term_history: TermHistory,
     /// The furthest moment played so far.
-    pub(super) reached: Stamp,
+    pub(super) reached: RunTimestamp,
     /// How many violations the term history has recorded.
     pub(super) violations: usize,
     /// The digest at `reached`.
     pub(super) digest: Digest,
     /// Checks the replay against the digests in the file or link.
-    pub(super) comparison: Comparison,
+    pub(super) comparison: DigestVerifier,
     /// The position, in events, at which the user last left this branch.
     pub(super) left_at: u64,
     /// Whether the branch is deleted, and kept only for undo.
@@ -50,7 +50,7 @@ pub struct Branch {
 
 impl Branch {
     /// Creates a branch from a run that is still at its start.
-    pub(super) fn beginning(id: BranchId, name: String, run: &Run, recording: Recording) -> Branch {
+    pub(super) fn new(id: BranchId, name: String, run: &Run, recording: Recording) -> Branch {
         Branch {
             id,
             name,
@@ -58,12 +58,12 @@ impl Branch {
             parent: None,
             fork: 0,
             captions: Arc::default(),
-            checkpoints: Checkpoints::beginning(run),
-            tape: Tape::begin(run.world()),
-            reached: Stamp::default(),
+            checkpoints: Checkpoints::new(run),
+            term_history: TermHistory::begin(run.world()),
+            reached: RunTimestamp::default(),
             violations: 0,
             digest: run.digest(),
-            comparison: Comparison::nothing(),
+            comparison: DigestVerifier::empty(),
             left_at: 0,
             deleted: false,
             answered: None,
@@ -76,14 +76,14 @@ impl Branch {
         data.recording.check()?;
         let run = Run::from_start(&data.recording.setup, data.recording.start.clone())?;
         let named = !data.name.is_empty();
-        let name = if named { data.name.clone() } else { numbered(id) };
+        let name = if named { data.name.clone() } else { default_name(id) };
 
-        let mut branch = Branch::beginning(id, name, &run, data.recording.clone());
+        let mut branch = Branch::new(id, name, &run, data.recording.clone());
         branch.parent = data.parent.map(BranchId);
         branch.fork = data.fork;
         branch.named = named;
         branch.captions = Arc::new(data.captions.clone());
-        branch.comparison = Comparison::begin(data, &run);
+        branch.comparison = DigestVerifier::begin(data, &run);
         branch.left_at = u64::MAX;
         Ok(branch)
     }
@@ -126,14 +126,14 @@ impl Branch {
 
     /// The history of terms and roles, as far as the branch has been played.
     #[must_use]
-    pub fn tape(&self) -> &Tape {
-        &self.tape
+    pub fn term_history(&self) -> &TermHistory {
+        &self.term_history
     }
 
     /// How many events of the branch have been played.
     #[must_use]
     pub fn events_known(&self) -> u64 {
-        self.tape.events()
+        self.term_history.events()
     }
 
     /// The furthest time played, in microseconds.
@@ -150,64 +150,58 @@ impl Branch {
 
     /// Whether the branch replays as it was recorded.
     #[must_use]
-    pub fn standing(&self) -> Standing {
-        self.comparison.standing()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "use `standing`"]
-    #[must_use]
-    pub fn differs(&self) -> Option<super::Differs> {
-        if let Standing::Differs(differs) = self.standing() { Some(differs) } else { None }
+    pub fn replay_status(&self) -> ReplayStatus {
+        self.comparison.status()
     }
 
     /// The version of [`SEMANTICS`] with which the branch was recorded.
     #[must_use]
-    pub fn made_by(&self) -> u32 {
+    pub fn recorded_semantics(&self) -> u32 {
         self.comparison.semantics()
     }
 
     /// Upgrades the recording to the current semantics, because the run is being continued.
-    pub(super) fn go_on(&mut self) {
+    pub(super) fn continue_with_current_semantics(&mut self) {
         if self.recording.semantics < SEMANTICS {
             self.recording.semantics = SEMANTICS;
-            self.comparison.go_on();
+            self.comparison.mark_continued();
         }
     }
 
     /// The next recorded action, after those that `run` has already done.
-    pub(super) fn pending(&self, run: &Run) -> Option<&super::Stamped> {
+    pub(super) fn pending(&self, run: &Run) -> Option<&super::TimedAction> {
         self.recording.actions.get(run.recording.actions.len())
     }
 
     /// Records the run's new events, violations and time. Returns whether there were new events.
-    pub(super) fn note(&mut self, run: &Run) -> bool {
-        let (known, events) = (self.tape.events(), run.world.events());
+    pub(super) fn record_progress(&mut self, run: &Run) -> bool {
+        let (known, events) = (self.term_history.events(), run.world.events());
         for id in known..events {
             if let Some(event) = run.event(crate::sim::EventId(id)) {
-                self.tape.note(event);
+                self.term_history.note(event);
             }
         }
 
         for violation in run.violations().iter().skip(self.violations) {
-            self.tape.note_violation(violation);
+            self.term_history.note_violation(violation);
         }
         self.violations = self.violations.max(run.violations().len());
 
         self.reached = self.reached.max(run.stamp());
         if events > known {
             self.digest = run.digest();
-            self.comparison.look(Place::of(run), self.digest);
+            self.comparison.compare_digest(RunPosition::of(run), self.digest);
         }
-        self.take_over(run);
+        self.adopt_if_identical(run);
         events > known
     }
 
     /// At the end of the recording, upgrades it to the current semantics if all its digests matched.
-    fn take_over(&mut self, run: &Run) {
-        if self.is_known() && run.world.events() == self.tape.events() && self.pending(run).is_none() {
-            self.comparison.end(Place::of(run));
-            if self.standing() == Standing::Own {
+    fn adopt_if_identical(&mut self, run: &Run) {
+        if self.is_known() && run.world.events() == self.term_history.events() && self.pending(run).is_none()
+        {
+            self.comparison.end(RunPosition::of(run));
+            if self.replay_status() == ReplayStatus::Own {
                 self.recording.semantics = SEMANTICS;
             }
         }

@@ -5,7 +5,7 @@
 //! replay is acceptable.
 
 use super::Run;
-use crate::check::Checker;
+use crate::check::PropertyChecker;
 use crate::sim::{Digest, World};
 use std::ops::Range;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ const DENSITY: u64 = 128;
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub(super) world: World,
-    pub(super) checker: Checker,
+    pub(super) checker: PropertyChecker,
     pub(super) digest: Digest,
     /// How many actions of the recording were done.
     pub(super) actions: usize,
@@ -30,8 +30,8 @@ impl Checkpoint {
     pub(super) fn of(run: &Run) -> Checkpoint {
         Checkpoint {
             world: run.world.clone(),
-            checker: run.eyes.checker.clone(),
-            digest: run.eyes.digest,
+            checker: run.observer.checker.clone(),
+            digest: run.observer.digest,
             actions: run.recording.actions.len(),
         }
     }
@@ -51,7 +51,7 @@ pub(super) struct Checkpoints {
 
 impl Checkpoints {
     /// Creates a list with one checkpoint, at the run's start.
-    pub(super) fn beginning(run: &Run) -> Checkpoints {
+    pub(super) fn new(run: &Run) -> Checkpoints {
         Checkpoints { all: vec![Arc::new(Checkpoint::of(run))], complete: 0..0 }
     }
 
@@ -82,7 +82,7 @@ impl Checkpoints {
     }
 
     /// Takes a checkpoint if the previous one is at least [`STRIDE`] events back.
-    pub(super) fn offer(&mut self, run: &Run) {
+    pub(super) fn take_if_due(&mut self, run: &Run) {
         let events = run.world.events();
         if self.complete.contains(&events) {
             return;
@@ -99,7 +99,7 @@ impl Checkpoints {
     }
 
     /// Drops most checkpoints of a branch that is no longer shown.
-    pub(super) fn rest(&mut self) {
+    pub(super) fn thin_for_inactive(&mut self) {
         self.thin(u64::MAX / 2, u64::MAX / 2 / (STRIDE * 16));
     }
 

@@ -2,45 +2,48 @@
 //!
 //! Both runs are replayed in lockstep until their digests differ. Branches of one timeline start from a
 //! checkpoint before their fork. The work is done in slices to keep the page responsive
-//! ([`Comparing::go_on`]), for at most [`COMPARED_MAX`] events of each run.
+//! ([`RunComparer::advance`]), for at most [`COMPARED_MAX`] events of each run.
 
 use super::branch::{Branch, BranchId};
 use super::checkpoints::Checkpoint;
-use super::{Recording, RecordingError, Run, Tape, Timeline};
+use super::{Recording, RecordingError, Run, TermHistory, Timeline};
 use crate::check::Property;
 use crate::collections::{Map, Set};
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term};
-use crate::sim::{ClientId, Event, EventId, Finished, Outcome, Server};
+use crate::sim::{ClientId, Event, EventId, FinishedRequest, RequestOutcome, Server};
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::timeline_compare::*;
 
 /// The most events of each run that are compared.
 pub const COMPARED_MAX: u64 = 400_000;
 /// The most differences of one kind that are listed.
-const TOLD_MAX: usize = 40;
+const LISTED_MAX: usize = 40;
 /// The most entries of a log that are listed.
 const ENTRIES_MAX: usize = 60;
 
 /// One value for each of the two compared runs.
-pub type Pair<T> = [T; 2];
+pub type PerRun<T> = [T; 2];
 
 /// A comparison of two runs in progress.
 #[derive(Clone, Debug)]
-pub struct Comparing {
-    sides: Pair<Side>,
-    parting: Option<Parting>,
+pub struct RunComparer {
+    sides: PerRun<ComparedRun>,
+    parting: Option<FirstDifference>,
     /// The event count at which the comparison stops.
     until: u64,
 }
 
 /// One of the two runs being replayed.
 #[derive(Clone, Debug)]
-struct Side {
+struct ComparedRun {
     run: Run,
     recording: Recording,
-    tape: Tape,
+    tape: TermHistory,
     /// The client requests that ended since the comparison began.
-    finished: Map<(ClientId, u32), Finished>,
+    finished: Map<(ClientId, u32), FinishedRequest>,
     over: bool,
     /// Whether the replay stopped at the limit of events.
     cut_short: bool,
@@ -48,35 +51,35 @@ struct Side {
 
 /// The point at which two runs diverge.
 #[derive(Clone, Debug)]
-pub struct Parting {
+pub struct FirstDifference {
     /// How many events are the same in both.
     pub same: u64,
     /// The time of the last common event, in microseconds.
     pub same_until_us: u64,
     /// Each run's first differing event, or `None` if that run has ended.
-    pub first: Pair<Option<Arc<Event>>>,
+    pub first: PerRun<Option<Arc<Event>>>,
     /// Both runs right after that event, as context for describing it.
-    pub runs: Pair<Run>,
+    pub runs: PerRun<Run>,
 }
 
 /// The result of comparing two runs.
 #[derive(Clone, Debug)]
-pub struct Comparison {
+pub struct RunComparison {
     /// Where the runs diverge, or `None` if all compared events are equal.
-    pub parting: Option<Parting>,
+    pub parting: Option<FirstDifference>,
     /// The differences between the final states.
-    pub differences: Vec<Difference>,
+    pub differences: Vec<FinalDifference>,
     /// Each run's history of terms and roles.
-    pub tapes: Pair<Tape>,
+    pub tapes: PerRun<TermHistory>,
     /// Each run's end time, in microseconds.
-    pub end_us: Pair<u64>,
+    pub end_us: PerRun<u64>,
     /// Whether either run continues beyond the last compared event.
     pub cut_short: bool,
 }
 
 /// A server's role and term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Is {
+pub struct RoleAndTerm {
     /// The role, or `None` if the server has crashed.
     pub role: Option<RoleName>,
     /// currentTerm.
@@ -85,42 +88,43 @@ pub struct Is {
 
 /// How far a client's request has got.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Knows {
+pub enum RequestProgress {
     /// This run has no such request.
     NotAsked,
     /// The request is queued or awaits its answer.
     Waits,
     /// The request has ended with this outcome.
-    Over(Outcome),
+    Over(RequestOutcome),
 }
 
 /// A difference between the final states of two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Difference {
+pub enum FinalDifference {
     /// The runs' lengths, in microseconds and in events.
-    Length(Pair<(u64, u64)>),
+    Length(PerRun<(u64, u64)>),
     /// Who was elected in a term.
-    Leader(Term, Pair<Option<ServerId>>),
+    Leader(Term, PerRun<Option<ServerId>>),
     /// A server's role and term. `None` if a run lacks that server.
-    Server(ServerId, Pair<Option<Is>>),
+    Server(ServerId, PerRun<Option<RoleAndTerm>>),
     /// A server's log: the first differing index and, from there on, the first few terms and the number of
     /// entries.
-    Log(ServerId, Index, Pair<(Vec<Term>, u64)>),
+    Log(ServerId, Index, PerRun<(Vec<Term>, u64)>),
     /// commitIndex.
-    Commit(ServerId, Pair<Index>),
+    Commit(ServerId, PerRun<Index>),
     /// A key's value in the state machine that has applied the most entries.
-    Value(String, Pair<Option<String>>),
+    Value(String, PerRun<Option<String>>),
     /// What became of a request.
-    Request(ClientId, u32, Op, Pair<Knows>),
+    Request(ClientId, u32, Op, PerRun<RequestProgress>),
     /// A violated property, with the time of the violation in microseconds.
-    Broken(Property, Pair<Option<u64>>),
+    Broken(Property, PerRun<Option<u64>>),
     /// The number of further differences of the preceding kind, which are not listed.
     More(usize),
 }
 
-impl Side {
-    fn new(run: Run, recording: Recording, tape: Tape) -> Side {
-        let mut side = Side { run, recording, tape, finished: Map::new(), over: false, cut_short: false };
+impl ComparedRun {
+    fn new(run: Run, recording: Recording, tape: TermHistory) -> ComparedRun {
+        let mut side =
+            ComparedRun { run, recording, tape, finished: Map::new(), over: false, cut_short: false };
         side.run.keep_events(256);
         for violation in side.run.violations() {
             if violation.event.0 >= side.tape.events() {
@@ -161,78 +165,80 @@ impl Side {
     }
 
     /// Returns the pending client requests, and those that ended since the comparison began.
-    fn requests(&self) -> Map<(ClientId, u32), (Op, Knows)> {
-        let over =
-            self.finished.iter().map(|(&name, it)| (name, (it.op.clone(), Knows::Over(it.outcome.clone()))));
+    fn requests(&self) -> Map<(ClientId, u32), (Op, RequestProgress)> {
+        let over = self
+            .finished
+            .iter()
+            .map(|(&name, it)| (name, (it.op.clone(), RequestProgress::Over(it.outcome.clone()))));
         let mut requests: Map<_, _> = Map::from_iter(over);
         for client in self.run.world.clients() {
             if let Some(call) = &client.call {
-                requests.insert((client.id, call.serial), (call.op.clone(), Knows::Waits));
+                requests.insert((client.id, call.serial), (call.op.clone(), RequestProgress::Waits));
             }
             for (serial, wish) in (client.serial + 1..).zip(&client.queue) {
-                requests.insert((client.id, serial), (wish.op.clone(), Knows::Waits));
+                requests.insert((client.id, serial), (wish.op.clone(), RequestProgress::Waits));
             }
         }
         requests
     }
 }
 
-impl Comparing {
+impl RunComparer {
     /// Begins to compare two recordings from their starts.
     ///
     /// # Errors
     /// If either recording is invalid.
-    pub fn new(recordings: Pair<&Recording>) -> Result<Comparing, RecordingError> {
+    pub fn new(recordings: PerRun<&Recording>) -> Result<RunComparer, RecordingError> {
         let side = |recording: &Recording| {
             recording.check()?;
             let run = Run::from_start(&recording.setup, recording.start.clone())?;
-            let tape = Tape::begin(run.world());
-            Ok(Side::new(run, recording.clone(), tape))
+            let tape = TermHistory::begin(run.world());
+            Ok(ComparedRun::new(run, recording.clone(), tape))
         };
-        Ok(Comparing::of([side(recordings[0])?, side(recordings[1])?]))
+        Ok(RunComparer::of([side(recordings[0])?, side(recordings[1])?]))
     }
 
     /// Begins to compare two continuations of `run`. Each recording must begin with the run's actions so far.
     #[must_use]
-    pub fn onwards(run: &Run, recordings: Pair<Recording>) -> Comparing {
-        let tape = Tape::begin(run.world());
-        Comparing::of(recordings.map(|recording| Side::new(run.clone(), recording, tape.clone())))
+    pub fn onwards(run: &Run, recordings: PerRun<Recording>) -> RunComparer {
+        let tape = TermHistory::begin(run.world());
+        RunComparer::of(recordings.map(|recording| ComparedRun::new(run.clone(), recording, tape.clone())))
     }
 
     /// Begins to compare two branches from shortly before their fork. `None` if either does not exist.
     #[must_use]
-    pub fn branches(timeline: &Timeline, ids: Pair<BranchId>) -> Option<Comparing> {
+    pub fn branches(timeline: &Timeline, ids: PerRun<BranchId>) -> Option<RunComparer> {
         let branches = [timeline.find_branch(ids[0])?, timeline.find_branch(ids[1])?];
-        let shared = shared(&timeline.branches, branches);
+        let shared = shared_events(&timeline.branches, branches);
         let before = |branch: &Branch| Arc::clone(branch.checkpoints.before_event(shared));
         let [one, other] = branches.map(before);
 
         // A checkpoint in the shared prefix is valid for both branches, so both start from the earlier one.
-        let begin: Pair<Arc<Checkpoint>> = match (shared > 0, one.events() <= other.events()) {
+        let begin: PerRun<Arc<Checkpoint>> = match (shared > 0, one.events() <= other.events()) {
             (false, _) => [one, other],
             (true, true) => [Arc::clone(&one), one],
             (true, false) => [Arc::clone(&other), other],
         };
 
         let side = |branch: &Branch, begin: &Checkpoint| {
-            let run = Run::taken_up(begin, &branch.recording);
-            Side::new(run, branch.recording.clone(), branch.tape.until(begin.events()))
+            let run = Run::from_checkpoint(begin, &branch.recording);
+            ComparedRun::new(run, branch.recording.clone(), branch.term_history.until(begin.events()))
         };
-        Some(Comparing::of([side(branches[0], &begin[0]), side(branches[1], &begin[1])]))
+        Some(RunComparer::of([side(branches[0], &begin[0]), side(branches[1], &begin[1])]))
     }
 
-    fn of(sides: Pair<Side>) -> Comparing {
+    fn of(sides: PerRun<ComparedRun>) -> RunComparer {
         let from = sides[0].run.world.events();
-        let alike = is_alike(&sides);
-        let mut comparing = Comparing { sides, parting: None, until: from.saturating_add(COMPARED_MAX) };
+        let alike = have_same_start(&sides);
+        let mut comparing = RunComparer { sides, parting: None, until: from.saturating_add(COMPARED_MAX) };
         if !alike {
-            comparing.part(0, 0);
+            comparing.record_first_difference(0, 0);
         }
         comparing
     }
 
     /// Compares at most `budget` more steps of each run. Returns the result once the comparison is complete.
-    pub fn go_on(&mut self, budget: u64) -> Option<Comparison> {
+    pub fn advance(&mut self, budget: u64) -> Option<RunComparison> {
         for _ in 0..budget {
             if self.sides.iter().all(|side| side.over) {
                 return Some(self.result());
@@ -261,20 +267,20 @@ impl Comparing {
         let alike =
             one.run.digest() == other.run.digest() && one.run.world.events() == other.run.world.events();
         if !alike {
-            self.part(same, same_until_us);
+            self.record_first_difference(same, same_until_us);
         }
     }
 
-    fn part(&mut self, same: u64, same_until_us: u64) {
+    fn record_first_difference(&mut self, same: u64, same_until_us: u64) {
         let first = self.sides.each_ref().map(|side| side.run.event(EventId(same)).cloned());
         let runs = self.sides.each_ref().map(|side| side.run.clone());
-        self.parting = Some(Parting { same, same_until_us, first, runs });
+        self.parting = Some(FirstDifference { same, same_until_us, first, runs });
     }
 
-    fn result(&self) -> Comparison {
+    fn result(&self) -> RunComparison {
         let [one, other] = &self.sides;
         let differences = differences(one, other);
-        Comparison {
+        RunComparison {
             parting: self.parting.clone(),
             differences,
             tapes: [one.tape.clone(), other.tape.clone()],
@@ -285,7 +291,7 @@ impl Comparing {
 }
 
 /// Returns how many events two branches share through their common ancestor.
-fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
+fn shared_events(all: &[Branch], branches: PerRun<&Branch>) -> u64 {
     let way = |branch: &Branch| {
         let (mut way, mut limit, mut origin) = (vec![(branch.id, u64::MAX)], u64::MAX, branch.origin());
         while let Some((parent, fork)) = origin.filter(|_| way.len() <= all.len()) {
@@ -304,44 +310,45 @@ fn shared(all: &[Branch], branches: Pair<&Branch>) -> u64 {
 }
 
 /// Whether two runs start in the same state. If not, none of their events count as common.
-fn is_alike([one, other]: &Pair<Side>) -> bool {
+fn have_same_start([one, other]: &PerRun<ComparedRun>) -> bool {
     one.run.digest() == other.run.digest()
         && one.run.world.events() == other.run.world.events()
         && one.recording.start.shorthand() == other.recording.start.shorthand()
         && one.recording.setup.servers == other.recording.setup.servers
 }
 
-fn differences(one: &Side, other: &Side) -> Vec<Difference> {
+fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalDifference> {
     let mut all = Vec::new();
     let length = [one, other].map(|side| (side.run.world.now_us(), side.run.world.events()));
     if length[0] != length[1] {
-        all.push(Difference::Length(length));
+        all.push(FinalDifference::Length(length));
     }
 
     let leaders = [one, other].map(|side| Map::from_iter(side.run.checker().leaders()));
     add(
         &mut all,
-        unequal(&leaders).map(|(term, two)| Difference::Leader(term, two.map(Option::<&ServerId>::copied))),
+        unequal(&leaders)
+            .map(|(term, two)| FinalDifference::Leader(term, two.map(Option::<&ServerId>::copied))),
     );
 
     let ids = Set::from_iter(one.run.world.ids().chain(other.run.world.ids()));
     for id in ids {
-        of_server(id, [one, other].map(|side| side.run.world.server(id)), &mut all);
+        add_server_differences(id, [one, other].map(|side| side.run.world.server(id)), &mut all);
     }
 
     let values = [one, other].map(values);
     add(
         &mut all,
-        unequal(&values).map(|(key, two)| Difference::Value(key, two.map(Option::<&String>::cloned))),
+        unequal(&values).map(|(key, two)| FinalDifference::Value(key, two.map(Option::<&String>::cloned))),
     );
 
-    let requests = [one, other].map(Side::requests);
+    let requests = [one, other].map(ComparedRun::requests);
     add(
         &mut all,
         unequal(&requests).filter_map(|((client, serial), two)| {
             let op = two.iter().flatten().next()?.0.clone();
-            let knows = two.map(|it| it.map_or(Knows::NotAsked, |(_, knows)| knows.clone()));
-            Some(Difference::Request(client, serial, op, knows))
+            let knows = two.map(|it| it.map_or(RequestProgress::NotAsked, |(_, knows)| knows.clone()));
+            Some(FinalDifference::Request(client, serial, op, knows))
         }),
     );
 
@@ -349,35 +356,38 @@ fn differences(one: &Side, other: &Side) -> Vec<Difference> {
         .map(|side| Map::from_iter(side.run.violations().iter().map(|it| (it.property, it.at_us))));
     add(
         &mut all,
-        unequal(&broken).map(|(property, two)| Difference::Broken(property, two.map(Option::<&u64>::copied))),
+        unequal(&broken)
+            .map(|(property, two)| FinalDifference::Broken(property, two.map(Option::<&u64>::copied))),
     );
     all
 }
 
 /// Returns the keys at which two maps differ, with both values.
 fn unequal<'a, K: Ord + Clone, V: PartialEq>(
-    maps: &'a Pair<Map<K, V>>,
-) -> impl Iterator<Item = (K, Pair<Option<&'a V>>)> {
+    maps: &'a PerRun<Map<K, V>>,
+) -> impl Iterator<Item = (K, PerRun<Option<&'a V>>)> {
     let keys = Set::from_iter(maps.iter().flat_map(Map::keys));
     let two = |key: &'a K| (key.clone(), [maps[0].get(key), maps[1].get(key)]);
     keys.into_iter().map(two).filter(|(_, [one, other])| one != other)
 }
 
-/// Adds up to [`TOLD_MAX`] differences of one kind, and a count of the rest.
-fn add(all: &mut Vec<Difference>, mut some: impl Iterator<Item = Difference>) {
-    all.extend(some.by_ref().take(TOLD_MAX));
+/// Adds up to [`LISTED_MAX`] differences of one kind, and a count of the rest.
+fn add(all: &mut Vec<FinalDifference>, mut some: impl Iterator<Item = FinalDifference>) {
+    all.extend(some.by_ref().take(LISTED_MAX));
     let more = some.count();
     if more > 0 {
-        all.push(Difference::More(more));
+        all.push(FinalDifference::More(more));
     }
 }
 
-fn of_server(id: ServerId, two: Pair<Option<&Server>>, all: &mut Vec<Difference>) {
-    let is =
-        |server: &Server| Is { role: server.up.then(|| server.node.role().name()), term: server.node.term() };
+fn add_server_differences(id: ServerId, two: PerRun<Option<&Server>>, all: &mut Vec<FinalDifference>) {
+    let is = |server: &Server| RoleAndTerm {
+        role: server.up.then(|| server.node.role().name()),
+        term: server.node.term(),
+    };
     let both = two.map(|server| server.map(is));
     if both[0] != both[1] {
-        all.push(Difference::Server(id, both));
+        all.push(FinalDifference::Server(id, both));
     }
 
     let [Some(one), Some(other)] = two else { return };
@@ -392,17 +402,17 @@ fn of_server(id: ServerId, two: Pair<Option<&Server>>, all: &mut Vec<Difference>
             let terms = (from..=log.last_index().0).filter_map(|index| log.term_at(Index(index)));
             (terms.take(ENTRIES_MAX).collect(), (log.last_index().0 + 1).saturating_sub(from))
         };
-        all.push(Difference::Log(id, Index(from), [rest(one), rest(other)]));
+        all.push(FinalDifference::Log(id, Index(from), [rest(one), rest(other)]));
     }
 
     let commit = [one.node.commit(), other.node.commit()];
     if commit[0] != commit[1] {
-        all.push(Difference::Commit(id, commit));
+        all.push(FinalDifference::Commit(id, commit));
     }
 }
 
 /// Returns the contents of the state machine that has applied the most entries.
-fn values(side: &Side) -> Map<String, String> {
+fn values(side: &ComparedRun) -> Map<String, String> {
     let furthest = side.run.world.servers().iter().max_by_key(|server| server.node.applied());
     let held = furthest.into_iter().flat_map(|server| server.store.iter());
     Map::from_iter(held.map(|(key, value)| (key.to_owned(), value.to_owned())))

@@ -1,12 +1,12 @@
 //! Hashes events into a run's digest, in a fixed encoding. The digest covers deliveries, timers, writes and
 //! state changes, but not rule checks, causes or explanations.
 
-use crate::kv::{Command, Output};
+use crate::kv::{KvCommand, KvOutput};
 use crate::raft::{
-    AppendOutcome, Body, Configuration, Entry, Index, Message, Payload, ReadMode, RoleName, Round, ServerId,
-    SnapshotOutcome, Term,
+    AppendOutcome, Configuration, Entry, HeartbeatRound, Index, Message, MessageBody, Payload, ReadMode,
+    RoleName, ServerId, SnapshotOutcome, Term,
 };
-use crate::sim::{Answer, Brief, Content, Digest, Event, PacketName, What};
+use crate::sim::{ClientReply, Digest, Event, EventKind, PacketContent, PacketName, ServerSummary};
 
 /// Hashes an event into a digest.
 pub fn digest_event(digest: &mut Digest, event: &Event) {
@@ -14,38 +14,38 @@ pub fn digest_event(digest: &mut Digest, event: &Event) {
     digest.word(option(event.server));
 
     match &event.what {
-        What::Acted { action, refused } => {
+        EventKind::Acted { action, refused } => {
             digest.word(1);
             // Actions are few, and their wire form is frozen.
             digest.bytes(serde_json::to_string(action).unwrap_or_default().as_bytes());
             digest.word(u64::from(refused.is_some()));
         }
-        What::Fired { timer } => {
+        EventKind::Fired { timer } => {
             digest.word(2);
             digest.word(*timer as u64);
         }
-        What::Delivered { message, content } => {
+        EventKind::Delivered { message, content } => {
             digest.word(3);
             digest_packet(digest, message, content);
         }
-        What::Dropped { message, content, reason } => {
+        EventKind::Dropped { message, content, reason } => {
             digest.word(4);
             digest_packet(digest, message, content);
             digest.word(*reason as u64);
         }
-        What::Queued { message, content } => {
+        EventKind::Queued { message, content } => {
             digest.word(8);
             digest_packet(digest, message, content);
         }
-        What::Synced { token } => {
+        EventKind::Synced { token } => {
             digest.word(5);
             digest.word(token.0);
         }
-        What::Woke { client, serial, timed_out } => {
+        EventKind::Woke { client, serial, timed_out } => {
             digest.word(6);
             digest.word(u64::from(client.0) << 33 | u64::from(*serial) << 1 | u64::from(*timed_out));
         }
-        What::Ticked { client } => {
+        EventKind::Ticked { client } => {
             digest.word(7);
             digest.word(u64::from(client.0));
         }
@@ -60,41 +60,41 @@ fn option(server: Option<ServerId>) -> u64 {
     server.map_or(0, |id| u64::from(id.number()))
 }
 
-fn digest_packet(digest: &mut Digest, name: &PacketName, content: &Content) {
+fn digest_packet(digest: &mut Digest, name: &PacketName, content: &PacketContent) {
     let PacketName { from, to, sent_us, k, copy } = *name;
     digest.word(u64::from(from.code()) << 8 | u64::from(to.code()));
     digest.word(sent_us);
     digest.word(u64::from(k) << 8 | u64::from(copy));
 
     match content {
-        Content::Raft(message) => digest_message(digest, message),
-        Content::Request { serial, op, session, mode } => {
-            let command = Command { client: 0, serial: *serial, session: *session, op: op.clone() };
+        PacketContent::Raft(message) => digest_message(digest, message),
+        PacketContent::Request { serial, op, session, mode } => {
+            let command = KvCommand { client: 0, serial: *serial, session: *session, op: op.clone() };
             digest.bytes(&command.encode());
             if *mode != ReadMode::Log {
                 digest.word(*mode as u64);
             }
         }
-        Content::Response { serial, answer } => {
+        PacketContent::Response { serial, answer } => {
             digest.word(11 << 32 | u64::from(*serial));
             match answer {
-                Answer::Done(Output::Done) => digest.word(0),
-                Answer::Done(Output::NoSession) => digest.word(3),
-                Answer::Done(Output::Outdated) => digest.word(4),
+                ClientReply::Done(KvOutput::Done) => digest.word(0),
+                ClientReply::Done(KvOutput::NoSession) => digest.word(3),
+                ClientReply::Done(KvOutput::Outdated) => digest.word(4),
                 // These strings are part of the frozen encoding. They must not follow the texts that users
                 // see.
-                Answer::Done(Output::Value(value)) => {
+                ClientReply::Done(KvOutput::Value(value)) => {
                     digest.bytes(value.as_deref().unwrap_or("(nothing)").as_bytes());
                 }
-                Answer::Done(Output::Cas { swapped: true, .. }) => digest.bytes(b"OK"),
-                Answer::Done(Output::Cas { was: Some(was), .. }) => {
+                ClientReply::Done(KvOutput::Cas { swapped: true, .. }) => digest.bytes(b"OK"),
+                ClientReply::Done(KvOutput::Cas { was: Some(was), .. }) => {
                     digest.bytes(format!("not changed, it was {was}").as_bytes());
                 }
-                Answer::Done(Output::Cas { was: None, .. }) => {
+                ClientReply::Done(KvOutput::Cas { was: None, .. }) => {
                     digest.bytes(b"not changed, there was nothing");
                 }
-                Answer::NotLeader(leader) => digest.word(1 << 8 | option(*leader)),
-                Answer::Erased => digest.word(2),
+                ClientReply::NotLeader(leader) => digest.word(1 << 8 | option(*leader)),
+                ClientReply::Erased => digest.word(2),
             }
         }
     }
@@ -108,24 +108,24 @@ fn digest_message(digest: &mut Digest, message: &Message) {
 
     digest.word(message.term.0);
     match &message.body {
-        Body::RequestVote { last_index, last_term, transfer } => {
+        MessageBody::RequestVote { last_index, last_term, transfer } => {
             digest.word(21 | u64::from(*transfer) << 32);
             end(digest, *last_term, *last_index);
         }
-        Body::RequestVoteReply { asked, granted } => {
+        MessageBody::RequestVoteReply { asked, granted } => {
             digest.word(22 << 1 | u64::from(*granted));
             digest.word(asked.0);
         }
-        Body::PreVote { asked, last_index, last_term } => {
+        MessageBody::PreVote { asked, last_index, last_term } => {
             digest.word(25);
             digest.word(asked.0);
             end(digest, *last_term, *last_index);
         }
-        Body::PreVoteReply { asked, granted } => {
+        MessageBody::PreVoteReply { asked, granted } => {
             digest.word(26 << 1 | u64::from(*granted));
             digest.word(asked.0);
         }
-        Body::InstallSnapshot { last_index, last_term, configuration, offset, data, done, round } => {
+        MessageBody::InstallSnapshot { last_index, last_term, configuration, offset, data, done, round } => {
             digest.word(27 << 1 | u64::from(*done));
             end(digest, *last_term, *last_index);
             digest_configuration(digest, configuration);
@@ -133,7 +133,7 @@ fn digest_message(digest: &mut Digest, message: &Message) {
             digest.bytes(&data.0);
             digest.word(round.0);
         }
-        Body::InstallSnapshotReply { asked, last_index, offset, outcome, round } => {
+        MessageBody::InstallSnapshotReply { asked, last_index, offset, outcome, round } => {
             digest.word(28);
             end(digest, *asked, *last_index);
             digest.word(*offset);
@@ -144,24 +144,24 @@ fn digest_message(digest: &mut Digest, message: &Message) {
                 SnapshotOutcome::More { offset } => 2 + offset,
             });
         }
-        Body::TimeoutNow => digest.word(29),
-        Body::ReadIndex { read } => {
+        MessageBody::TimeoutNow => digest.word(29),
+        MessageBody::ReadIndex { read } => {
             digest.word(30);
             digest.word(read.0);
         }
-        Body::ReadIndexReply { asked, read, index } => {
+        MessageBody::ReadIndexReply { asked, read, index } => {
             digest.word(31 << 1 | u64::from(index.is_some()));
             end(digest, *asked, index.unwrap_or_default());
             digest.word(read.0);
         }
-        Body::AppendEntries { prev_index, prev_term, entries, leader_commit, round } => {
+        MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit, round } => {
             digest_round(digest, *round);
             digest.word(23);
             end(digest, *prev_term, *prev_index);
             digest.word(leader_commit.0);
             entries.iter().for_each(|entry| digest_entry(digest, entry));
         }
-        Body::AppendEntriesReply { asked, prev_index, count, outcome, round } => {
+        MessageBody::AppendEntriesReply { asked, prev_index, count, outcome, round } => {
             digest_round(digest, *round);
             digest.word(24);
             end(digest, *asked, *prev_index);
@@ -179,8 +179,8 @@ fn digest_message(digest: &mut Digest, message: &Message) {
 }
 
 /// Hashes a heartbeat round, unless it is 0, as in runs that use no feature that counts rounds.
-fn digest_round(digest: &mut Digest, round: Round) {
-    if round > Round(0) {
+fn digest_round(digest: &mut Digest, round: HeartbeatRound) {
+    if round > HeartbeatRound(0) {
         digest.word(30 << 48 | round.0);
     }
 }
@@ -205,7 +205,7 @@ fn digest_entry(digest: &mut Digest, entry: &Entry) {
     }
 }
 
-fn digest_brief(digest: &mut Digest, brief: &Brief) {
+fn digest_brief(digest: &mut Digest, brief: &ServerSummary) {
     let role = match brief.role {
         RoleName::Follower => 0,
         RoleName::Candidate => 1,

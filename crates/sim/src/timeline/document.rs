@@ -1,13 +1,13 @@
 //! The stored form of a run with all its branches, used for files, links and the browser's storage.
 
 use super::EVENTS_MAX;
-use super::link::{self, LINK_JSON_MAX, LinkError, TooLong};
-use super::lists::{Listed, bounded};
-use super::recording::{ACTIONS_MAX, Recording, RecordingError, TEXT_MAX, Version};
-use crate::file_type::{Kind, recognise};
-use crate::i18n::{Said, say};
+use super::bounded_list::{BoundedListItem, bounded};
+use super::link::{self, LINK_JSON_MAX, LinkError, LinkTooLong};
+use super::recording::{ACTIONS_MAX, Recording, RecordingError, RecordingVersion, TEXT_MAX};
+use crate::file_type::{FileType, recognise};
+use crate::i18n::{LocalizedText, say};
 use crate::sim::Digest;
-use crate::spelling::Unread;
+use crate::spelling::JsonParseError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
@@ -33,7 +33,7 @@ const DIGEST_DIGITS: usize = 16;
 /// A run with all its branches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Document {
+pub struct RunDocument {
     /// The version, [`DOCUMENT`]. This field distinguishes a document from a plain recording.
     pub wavetank: u32,
     /// The user's name for the run, which may be empty.
@@ -47,7 +47,7 @@ pub struct Document {
     pub current: u32,
     /// The playback position and state on opening.
     #[serde(default)]
-    pub open: Opening,
+    pub open: InitialPlayback,
 }
 
 /// The stored form of a branch, which can be replayed on its own.
@@ -97,7 +97,7 @@ pub struct Caption {
 /// The playback position and state with which a run opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Opening {
+pub struct InitialPlayback {
     /// The position, in events. `None` means the end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub events: Option<u64>,
@@ -123,8 +123,8 @@ fn read_digest<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Digest, D::
     }
 }
 
-impl Listed for BranchData {
-    fn too_many(list: &[BranchData]) -> Option<Said> {
+impl BoundedListItem for BranchData {
+    fn too_many(list: &[BranchData]) -> Option<LocalizedText> {
         let actions: usize = list.iter().map(|branch| branch.recording.actions.len()).sum();
         if list.len() > BRANCHES_MAX {
             Some(say!("error-too-many-branches", most = BRANCHES_MAX))
@@ -135,14 +135,14 @@ impl Listed for BranchData {
     }
 }
 
-impl Listed for DigestMark {
-    fn too_many(list: &[DigestMark]) -> Option<Said> {
+impl BoundedListItem for DigestMark {
+    fn too_many(list: &[DigestMark]) -> Option<LocalizedText> {
         (list.len() > MARKS_MAX).then(|| say!("error-too-many-digests", most = MARKS_MAX))
     }
 }
 
-impl Listed for Caption {
-    fn too_many(list: &[Caption]) -> Option<Said> {
+impl BoundedListItem for Caption {
+    fn too_many(list: &[Caption]) -> Option<LocalizedText> {
         (list.len() > CAPTIONS_MAX).then(|| say!("error-too-many-captions", most = CAPTIONS_MAX))
     }
 }
@@ -153,11 +153,11 @@ pub enum DocumentError {
     /// The text is longer than [`TEXT_MAX`] bytes.
     TooLong(usize),
     /// The text is in no known format. Holds its general kind, such as JSON or binary.
-    NotOurs(Kind),
+    NotOurs(FileType),
     /// The text is in a known format that is not a run.
-    Other(Kind),
+    Other(FileType),
     /// The JSON is malformed or has the wrong shape.
-    Unreadable(Unread),
+    Unreadable(JsonParseError),
     /// A later version of Wavetank wrote the document.
     Newer(u32),
     /// The version number has never existed.
@@ -167,7 +167,7 @@ pub enum DocumentError {
     /// A branch's recording is invalid. Holds the branch's number, from 1.
     Branch(usize, RecordingError),
     /// The document's parts contradict each other or exceed a limit.
-    Inconsistent(Said),
+    Inconsistent(LocalizedText),
     /// The link can't be opened.
     Link(LinkError),
 }
@@ -175,14 +175,14 @@ pub enum DocumentError {
 impl DocumentError {
     /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn said(&self) -> LocalizedText {
         match self {
             DocumentError::TooLong(bytes) => say!("error-run-too-long", bytes = *bytes, most = TEXT_MAX),
             DocumentError::NotOurs(kind) => say!("error-not-a-run", kind = kind.to_string()),
             DocumentError::Other(kind) => {
                 say!("error-other-than-run", kind = kind.to_string(), instead = kind.instead_of_a_run())
             }
-            DocumentError::Unreadable(why) => why.told("run"),
+            DocumentError::Unreadable(why) => why.message("run"),
             DocumentError::Newer(version) => {
                 say!("error-run-newer", version = *version, known = DOCUMENT)
             }
@@ -205,21 +205,21 @@ impl fmt::Display for DocumentError {
 
 impl std::error::Error for DocumentError {}
 
-impl Document {
+impl RunDocument {
     /// A document of one run, which opens at its end, paused.
     #[must_use]
-    pub fn of(recording: Recording) -> Document {
+    pub fn of(recording: Recording) -> RunDocument {
         let branch = BranchData::of(recording);
-        Document {
+        RunDocument {
             wavetank: DOCUMENT,
             name: String::new(),
             branches: vec![branch],
             current: 0,
-            open: Opening::default(),
+            open: InitialPlayback::default(),
         }
     }
 
-    /// Returns the current branch. Never `None` if [`Document::check`] passes.
+    /// Returns the current branch. Never `None` if [`RunDocument::check`] passes.
     #[must_use]
     pub fn branch(&self) -> Option<&BranchData> {
         self.branches.get(usize::try_from(self.current).ok()?)
@@ -228,12 +228,12 @@ impl Document {
     /// Adds `recording` as the new current branch, forked from the old one after `events` events. Does
     /// nothing if there are already [`BRANCHES_MAX`] branches.
     #[must_use]
-    pub fn forked(mut self, recording: Recording, events: u64) -> Document {
+    pub fn forked(mut self, recording: Recording, events: u64) -> RunDocument {
         if self.branches.len() < BRANCHES_MAX {
             let branch = BranchData { parent: Some(self.current), fork: events, ..BranchData::of(recording) };
             self.current = self.branches.len() as u32;
             self.branches.push(branch);
-            self.open = Opening::default();
+            self.open = InitialPlayback::default();
         }
         self
     }
@@ -242,7 +242,7 @@ impl Document {
     ///
     /// # Errors
     /// See [`DocumentError`].
-    pub fn from_text(text: &str) -> Result<Document, DocumentError> {
+    pub fn from_text(text: &str) -> Result<RunDocument, DocumentError> {
         if text.len() > TEXT_MAX {
             return Err(DocumentError::TooLong(text.len()));
         }
@@ -250,35 +250,38 @@ impl Document {
         // Some editors add a byte order mark.
         let text = text.trim_start_matches('\u{feff}');
         if text.trim_start().starts_with('{') {
-            return Document::from_json(text);
+            return RunDocument::from_json(text);
         }
-        Document::from_link(text).unwrap_or_else(|| Err(not_ours(text)))
+        RunDocument::from_link(text).unwrap_or_else(|| Err(wrong_file_error(text)))
     }
 
-    fn from_json(text: &str) -> Result<Document, DocumentError> {
+    fn from_json(text: &str) -> Result<RunDocument, DocumentError> {
         #[derive(Deserialize)]
-        struct Version {
+        struct DocumentVersion {
             wavetank: Option<u32>,
             format: Option<u32>,
         }
 
         // Read the version first, since the rest of a newer document may not parse.
-        let version: Version = serde_json::from_str(text).map_err(|why| match not_ours(text) {
-            DocumentError::NotOurs(_) => unreadable(why),
-            other => other,
-        })?;
+        let version: DocumentVersion =
+            serde_json::from_str(text).map_err(|why| match wrong_file_error(text) {
+                DocumentError::NotOurs(_) => unreadable(why),
+                other => other,
+            })?;
 
         match (version.wavetank, version.format) {
             (Some(0), _) => Err(DocumentError::NoVersion(0)),
             (Some(newer), _) if newer > DOCUMENT => Err(DocumentError::Newer(newer)),
             (Some(_), _) => {
-                let document: Document = serde_json::from_str(text)
+                let document: RunDocument = serde_json::from_str(text)
                     .map_err(|why| newer_branch(text).unwrap_or(unreadable(why)))?;
                 document.check()?;
                 Ok(document)
             }
-            (None, Some(_)) => Recording::from_json(text).map(Document::of).map_err(DocumentError::Recording),
-            (None, None) => Err(not_ours(text)),
+            (None, Some(_)) => {
+                Recording::from_json(text).map(RunDocument::of).map_err(DocumentError::Recording)
+            }
+            (None, None) => Err(wrong_file_error(text)),
         }
     }
 
@@ -310,19 +313,19 @@ impl Document {
     }
 
     /// Checks that the branches form a forest, and that no part is too large.
-    fn check_shape(&self) -> Result<(), Said> {
+    fn check_shape(&self) -> Result<(), LocalizedText> {
         let count = self.branches.len();
         if count == 0 {
             return Err(say!("error-no-branch"));
         }
-        if let Some(why) = Listed::too_many(&self.branches) {
+        if let Some(why) = BoundedListItem::too_many(&self.branches) {
             return Err(why);
         }
         if self.branch().is_none() {
             return Err(say!("error-no-current-branch", current = self.current, count));
         }
 
-        within("name", &self.name, NAME_MAX)?;
+        check_length("name", &self.name, NAME_MAX)?;
         if self.open.events.is_some_and(|events| events > EVENTS_MAX) {
             return Err(say!("error-opens-too-late", most = EVENTS_MAX));
         }
@@ -331,7 +334,7 @@ impl Document {
     }
 
     /// Checks that a branch's ancestors exist and form no cycle.
-    fn check_parents(&self, branch: usize) -> Result<(), Said> {
+    fn check_parents(&self, branch: usize) -> Result<(), LocalizedText> {
         let mut ancestor = branch;
         for _ in 0..self.branches.len() {
             let Some(parent) = self.branches[ancestor].parent else { return Ok(()) };
@@ -345,10 +348,10 @@ impl Document {
 }
 
 // Conversion to and from links.
-impl Document {
+impl RunDocument {
     /// Returns the part that goes into a link: the current branch, without a parent and with fewer digests.
     #[must_use]
-    pub fn for_link(&self) -> Document {
+    pub fn for_link(&self) -> RunDocument {
         let mut branches: Vec<_> = self.branch().cloned().into_iter().collect();
         for branch in &mut branches {
             branch.parent = None;
@@ -359,30 +362,30 @@ impl Document {
             branch.marks = branch.marks.iter().rev().step_by(stride).rev().copied().collect();
         }
 
-        Document { branches, current: 0, ..self.clone() }
+        RunDocument { branches, current: 0, ..self.clone() }
     }
 
     /// Returns the JSON that is compressed into a link.
     ///
     /// # Errors
     /// If the JSON exceeds [`LINK_JSON_MAX`] bytes.
-    pub fn link_json(&self) -> Result<String, TooLong> {
+    pub fn link_json(&self) -> Result<String, LinkTooLong> {
         let json = serde_json::to_string(&self.for_link()).expect("a document is plain data");
-        if json.len() > LINK_JSON_MAX { Err(TooLong::Bytes(json.len())) } else { Ok(json) }
+        if json.len() > LINK_JSON_MAX { Err(LinkTooLong::Bytes(json.len())) } else { Ok(json) }
     }
 
     /// Returns the URL fragment for the current branch, without the `#`.
     ///
     /// # Errors
     /// If the link would be too long.
-    pub fn to_link(&self) -> Result<String, TooLong> {
+    pub fn to_link(&self) -> Result<String, LinkTooLong> {
         link::pack(&self.link_json()?)
     }
 
     /// Reads a link. Returns `None` if the text does not look like one.
-    fn from_link(text: &str) -> Option<Result<Document, DocumentError>> {
+    fn from_link(text: &str) -> Option<Result<RunDocument, DocumentError>> {
         let json = link::unpack(text)?.map_err(DocumentError::Link);
-        Some(json.and_then(|json| Document::from_json(&json)))
+        Some(json.and_then(|json| RunDocument::from_json(&json)))
     }
 }
 
@@ -394,12 +397,14 @@ impl BranchData {
     }
 
     /// Checks the branch's limits, and that its digests and captions are in order.
-    fn check_texts(&self) -> Result<(), Said> {
-        within("name", &self.name, NAME_MAX)?;
+    fn check_texts(&self) -> Result<(), LocalizedText> {
+        check_length("name", &self.name, NAME_MAX)?;
         if self.fork > EVENTS_MAX {
             return Err(say!("error-forks-too-late", most = EVENTS_MAX));
         }
-        if let Some(why) = Listed::too_many(&self.marks).or_else(|| Listed::too_many(&self.captions)) {
+        if let Some(why) =
+            BoundedListItem::too_many(&self.marks).or_else(|| BoundedListItem::too_many(&self.captions))
+        {
             return Err(why);
         }
 
@@ -410,26 +415,28 @@ impl BranchData {
             return Err(say!("error-captions-out-of-order"));
         }
 
-        self.captions.iter().try_for_each(|caption| within("caption", &caption.text, CAPTION_MAX))
+        self.captions.iter().try_for_each(|caption| check_length("caption", &caption.text, CAPTION_MAX))
     }
 }
 
 /// Whether a text has at most `most` characters.
-fn within(what: &str, text: &str, most: usize) -> Result<(), Said> {
+fn check_length(what: &str, text: &str, most: usize) -> Result<(), LocalizedText> {
     let count = text.chars().count();
     if count > most { Err(say!("error-text-too-long", what, count, most)) } else { Ok(()) }
 }
 
 fn unreadable(why: serde_json::Error) -> DocumentError {
-    DocumentError::Unreadable(Unread::from(&why))
+    DocumentError::Unreadable(JsonParseError::from(&why))
 }
 
 /// Why a text that is neither a document nor a recording can't be opened.
-fn not_ours(text: &str) -> DocumentError {
+fn wrong_file_error(text: &str) -> DocumentError {
     match recognise(text) {
         // The text resembles a run, but has already failed to parse as one.
-        Kind::Run => DocumentError::NotOurs(Kind::Json),
-        kind @ (Kind::Empty | Kind::Json | Kind::Binary | Kind::Text) => DocumentError::NotOurs(kind),
+        FileType::Run => DocumentError::NotOurs(FileType::Json),
+        kind @ (FileType::Empty | FileType::Json | FileType::Binary | FileType::Text) => {
+            DocumentError::NotOurs(kind)
+        }
         kind => DocumentError::Other(kind),
     }
 }
@@ -437,16 +444,16 @@ fn not_ours(text: &str) -> DocumentError {
 /// Looks for a recording with an unsupported version, which would explain a parse error better.
 fn newer_branch(text: &str) -> Option<DocumentError> {
     #[derive(Deserialize)]
-    struct Branches {
-        branches: Vec<Branch>,
+    struct BranchVersions {
+        branches: Vec<BranchVersion>,
     }
     #[derive(Deserialize)]
-    struct Branch {
-        recording: Version,
+    struct BranchVersion {
+        recording: RecordingVersion,
     }
 
-    let Branches { branches } = serde_json::from_str(text).ok()?;
-    (1..).zip(branches).find_map(|(number, Branch { recording })| {
+    let BranchVersions { branches } = serde_json::from_str(text).ok()?;
+    (1..).zip(branches).find_map(|(number, BranchVersion { recording })| {
         recording.check().err().map(|why| DocumentError::Branch(number, why))
     })
 }

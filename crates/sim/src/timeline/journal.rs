@@ -4,43 +4,43 @@
 //! Lines have increasing numbers, and a saved run records the last line that it includes. So applying a
 //! journal is idempotent.
 
-use super::{Document, Stamp, Stamped};
+use super::{RunDocument, RunTimestamp, TimedAction};
 use serde::{Deserialize, Serialize};
 
 /// The lines of a run's journal.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Journal {
+pub struct ActionJournal {
     /// A line number and the document's text when the run began or its branches last changed. If the text
     /// could not be written, it is `None`, and later lines cannot be applied.
     pub whole: Option<(u64, Option<String>)>,
     /// The later actions in the current branch, with their line numbers.
-    pub actions: Vec<(u64, Stamped)>,
+    pub actions: Vec<(u64, TimedAction)>,
     /// The moment that was shown last, and the number of the last line before it.
-    pub moment: Option<(u64, Moment)>,
+    pub moment: Option<(u64, JournalPosition)>,
 }
 
 /// A playback position in a branch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Moment {
+pub struct JournalPosition {
     /// The position in virtual time.
-    pub at: Stamp,
+    pub at: RunTimestamp,
     /// The position as a number of events.
     pub events: u64,
 }
 
-impl Journal {
+impl ActionJournal {
     /// Applies the journal to a saved run. Both `stored` and the result pair a document with the last line
     /// that it includes. Returns `None` if no valid document results.
     #[must_use]
-    pub fn applied_to(self, stored: Option<(Document, u64)>) -> Option<(Document, u64)> {
+    pub fn applied_to(self, stored: Option<(RunDocument, u64)>) -> Option<(RunDocument, u64)> {
         let known = stored.as_ref().map(|(_, line)| *line);
         let later = self.whole.filter(|(line, _)| known.is_none_or(|known| *line > known));
 
         // Lines from `until` on belong to a document that was not written or cannot be read.
         let mut until = u64::MAX;
         let read = |(line, text): (u64, Option<String>)| {
-            let document = text.and_then(|text| Document::from_text(&text).ok());
+            let document = text.and_then(|text| RunDocument::from_text(&text).ok());
             until = if document.is_some() { u64::MAX } else { line };
             document.map(|document| (document, line))
         };

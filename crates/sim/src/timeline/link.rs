@@ -6,12 +6,15 @@
 //!
 //! `#l1.` holds a lesson's text instead, and `#c1.` a learner's code.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use std::fmt;
+
+#[doc(hidden)]
+pub use crate::compat::timeline_link::*;
 
 /// The link version that is written. Earlier versions can be read too.
 pub const LINK: u32 = 1;
@@ -33,24 +36,24 @@ const LEVEL: u8 = 9;
 
 /// Why a run does not fit into a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TooLong {
+pub enum LinkTooLong {
     /// The link would have this many characters.
     Characters(usize),
     /// The run has this many bytes before compression.
     Bytes(usize),
 }
 
-impl fmt::Display for TooLong {
+impl fmt::Display for LinkTooLong {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            TooLong::Characters(count) => say!("error-link-would-be-too-long", count, most = LINK_MAX),
-            TooLong::Bytes(count) => say!("error-link-of-too-much", count, most = LINK_JSON_MAX),
+            LinkTooLong::Characters(count) => say!("error-link-would-be-too-long", count, most = LINK_MAX),
+            LinkTooLong::Bytes(count) => say!("error-link-of-too-much", count, most = LINK_JSON_MAX),
         }
         .fmt(f)
     }
 }
 
-impl std::error::Error for TooLong {}
+impl std::error::Error for LinkTooLong {}
 
 /// Why a link can't be opened. Its text says what was wrong and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +77,7 @@ pub enum LinkError {
 impl LinkError {
     /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn said(&self) -> LocalizedText {
         match *self {
             LinkError::Newer(version) => say!("error-link-newer", version, known = LINK),
             LinkError::NoVersion => say!("error-link-no-version"),
@@ -101,11 +104,11 @@ impl std::error::Error for LinkError {}
 /// damaged.
 #[must_use]
 pub fn is_link(text: &str) -> bool {
-    find(text, RUN).is_some()
+    split_version(text, RUN).is_some()
 }
 
 /// Splits a link that begins with `letter` into its version's digits and the rest.
-fn find(text: &str, letter: char) -> Option<(&str, &str)> {
+fn split_version(text: &str, letter: char) -> Option<(&str, &str)> {
     let text = text.trim();
     let text = text.split_once('#').map_or(text, |(_, hash)| hash).strip_prefix(letter)?;
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
@@ -114,24 +117,24 @@ fn find(text: &str, letter: char) -> Option<(&str, &str)> {
 
 /// Decodes the document's JSON. `None` if the text is not a link to a run.
 pub(super) fn unpack(text: &str) -> Option<Result<String, LinkError>> {
-    let (version, rest) = find(text, RUN)?;
-    Some(unfold(version, rest.split_once(NOTE).map_or(rest, |(run, _)| run)))
+    let (version, rest) = split_version(text, RUN)?;
+    Some(decode_payload(version, rest.split_once(NOTE).map_or(rest, |(run, _)| run)))
 }
 
 /// Decodes a lesson's text. `None` if the text is not a link to a lesson.
 #[must_use]
 pub fn lesson(text: &str) -> Option<Result<String, LinkError>> {
-    find(text, LESSON).map(|(version, rest)| unfold(version, rest))
+    split_version(text, LESSON).map(|(version, rest)| decode_payload(version, rest))
 }
 
 /// Decodes a learner's code. `None` if the text is not a link to code.
 #[doc(hidden)]
 #[must_use]
 pub fn code(text: &str) -> Option<Result<String, LinkError>> {
-    find(text, CODE).map(|(version, rest)| unfold(version, rest))
+    split_version(text, CODE).map(|(version, rest)| decode_payload(version, rest))
 }
 
-fn unfold(version: &str, rest: &str) -> Result<String, LinkError> {
+fn decode_payload(version: &str, rest: &str) -> Result<String, LinkError> {
     match version.parse().unwrap_or(u32::MAX) {
         0 => return Err(LinkError::NoVersion),
         newer if newer > LINK => return Err(LinkError::Newer(newer)),
@@ -186,7 +189,7 @@ fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
 ///
 /// # Errors
 /// If the link would be too long.
-pub(super) fn pack(json: &str) -> Result<String, TooLong> {
+pub(super) fn pack(json: &str) -> Result<String, LinkTooLong> {
     link_of(&compress_to_vec_zlib(json.as_bytes(), LEVEL))
 }
 
@@ -194,16 +197,16 @@ pub(super) fn pack(json: &str) -> Result<String, TooLong> {
 ///
 /// # Errors
 /// If the link would be too long.
-pub fn link_of(packed: &[u8]) -> Result<String, TooLong> {
-    written(RUN, packed)
+pub fn link_of(packed: &[u8]) -> Result<String, LinkTooLong> {
+    format_link(RUN, packed)
 }
 
 /// Encodes a zlib-compressed lesson as a URL fragment, without the `#`.
 ///
 /// # Errors
 /// If the link would be too long.
-pub fn link_of_lesson(packed: &[u8]) -> Result<String, TooLong> {
-    written(LESSON, packed)
+pub fn link_of_lesson(packed: &[u8]) -> Result<String, LinkTooLong> {
+    format_link(LESSON, packed)
 }
 
 /// Encodes a learner's zlib-compressed code as a URL fragment, without the `#`.
@@ -211,13 +214,13 @@ pub fn link_of_lesson(packed: &[u8]) -> Result<String, TooLong> {
 /// # Errors
 /// If the link would be too long.
 #[doc(hidden)]
-pub fn link_of_code(packed: &[u8]) -> Result<String, TooLong> {
-    written(CODE, packed)
+pub fn link_of_code(packed: &[u8]) -> Result<String, LinkTooLong> {
+    format_link(CODE, packed)
 }
 
-fn written(letter: char, packed: &[u8]) -> Result<String, TooLong> {
+fn format_link(letter: char, packed: &[u8]) -> Result<String, LinkTooLong> {
     let link = format!("{letter}{LINK}.{}", encode(packed));
-    if link.len() > LINK_MAX { Err(TooLong::Characters(link.len())) } else { Ok(link) }
+    if link.len() > LINK_MAX { Err(LinkTooLong::Characters(link.len())) } else { Ok(link) }
 }
 
 #[cfg(test)]

@@ -4,58 +4,65 @@
 //! **A run is a replay of its recording, and of nothing else.** The trace is a cache of what the replay
 //! would show.
 
-#[doc(hidden)]
-pub mod answers;
+mod bounded_list;
 mod branch;
-mod branches;
+mod branch_list;
 mod checkpoints;
 pub mod compare;
 mod digest;
 mod document;
+#[doc(hidden)]
+pub mod event_replay;
+#[doc(hidden)]
+pub mod guest_answers;
 mod journal;
 pub mod link;
-mod lists;
-mod live;
-mod play;
+mod live_guests;
+mod navigation;
+mod playback;
 mod recording;
-mod reel;
-mod row;
-mod script;
-pub mod shelf;
-mod standing;
-mod state;
-pub mod tape;
-#[doc(hidden)]
-pub mod tell;
+mod replay_cursor;
+mod replay_status;
+pub mod run_list;
+mod state_dump;
+pub mod term_history;
+mod time_series;
 mod undo;
 
 pub use branch::{Branch, BranchId};
 pub use digest::digest_event;
 pub use document::{
     BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
-    Document, DocumentError, MARKS_MAX, NAME_MAX, Opening,
+    DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
 };
-pub use journal::{Journal, Moment};
-pub use play::{Played, Viewer, moment, play};
+pub use journal::{ActionJournal, JournalPosition};
+pub use playback::{PlaybackObserver, PlaybackResult, moment, play};
 pub use recording::{
-    ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, SEMANTICS, Stamp, Stamped, Start, TEXT_MAX,
+    ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState,
+    TEXT_MAX, TimedAction,
 };
 
-pub use crate::spelling::Unread;
-pub use reel::{Landmark, Target, Timeline};
-pub use row::{Point, Row};
-pub use script::Script;
-pub use standing::{Differs, Place, Standing};
-pub use state::{ClientState, EntryState, MessageState, ServerState, State};
-pub use tape::Tape;
+pub use crate::spelling::JsonParseError;
+pub use navigation::{JumpTarget, SeekTarget, Timeline};
+pub use replay_cursor::ReplayCursor;
+pub use replay_status::{Divergence, ReplayStatus, RunPosition};
+pub use state_dump::{ClientDump, LogEntryDump, MessageDump, RunStateDump, ServerDump};
+pub use term_history::TermHistory;
+pub use time_series::{SeriesPoint, TimeSeries};
 
 use checkpoints::Checkpoint;
 
-use crate::check::{Checker, Violation};
+use crate::check::{PropertyChecker, Violation};
 use crate::raft::Guard;
-use crate::sim::{Action, Anyone, Audience, Digest, Event, EventId, Guards, Refusal, Setup, Stepped, World};
+use crate::sim::{
+    Action, ActionRefusal, Digest, DynEventSink, Event, EventId, EventSink, GuardList, Setup, StepReport,
+    World,
+};
 use std::collections::VecDeque;
 use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::timeline::*;
 
 /// How many events the trace keeps. Older ones are forgotten; a replay brings them back.
 pub const TRACE_MAX: usize = 20_000;
@@ -68,7 +75,7 @@ const CACHED_GUARD_LISTS: usize = 8;
 #[derive(Clone, Debug)]
 pub struct Run {
     world: World,
-    eyes: Eyes,
+    observer: RunObserver,
     recording: Recording,
     /// A reusable buffer for a step's rule checks. Empty between steps.
     guards: Vec<Guard>,
@@ -76,7 +83,7 @@ pub struct Run {
 
 /// Advances a run. Implemented by [`Run`] itself, and by [`Timeline`], which also keeps checkpoints and
 /// branches.
-pub trait Actor {
+pub trait RunDriver {
     /// The run at the current moment.
     fn run(&self) -> &Run;
     /// Returns the time of the next event, in microseconds.
@@ -89,10 +96,10 @@ pub trait Actor {
     ///
     /// # Errors
     /// The reason why the action was refused.
-    fn act(&mut self, action: Action) -> Result<EventId, Refusal>;
+    fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal>;
 }
 
-impl Actor for Run {
+impl RunDriver for Run {
     fn run(&self) -> &Run {
         self
     }
@@ -109,30 +116,30 @@ impl Actor for Run {
         Run::run_until(self, until_us);
     }
 
-    fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
+    fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
         Run::act(self, action)
     }
 }
 
 /// Feeds a run's events to its checker, trace and digest.
 #[derive(Clone, Debug)]
-struct Eyes {
-    checker: Checker,
+struct RunObserver {
+    checker: PropertyChecker,
     events: VecDeque<Arc<Event>>,
     digest: Digest,
     /// How many of the last events to keep.
     keep: usize,
-    decided: Decided,
+    guard_lists: GuardListCache,
 }
 
 /// Recent lists of rule checks, most recently used first. Followers mostly repeat the same checks, so their
 /// events can share one list.
 #[derive(Clone, Debug, Default)]
-struct Decided([Guards; CACHED_GUARD_LISTS]);
+struct GuardListCache([GuardList; CACHED_GUARD_LISTS]);
 
-impl Decided {
+impl GuardListCache {
     /// Returns a shared copy of `guards`, and moves it to the front of the cache.
-    fn share(&mut self, guards: &[Guard]) -> Guards {
+    fn share(&mut self, guards: &[Guard]) -> GuardList {
         let oldest = self.0.len() - 1;
         let index = self.0.iter().position(|known| **known == *guards).unwrap_or_else(|| {
             self.0[oldest] = guards.into();
@@ -146,13 +153,13 @@ impl Decided {
     }
 }
 
-impl Audience for Eyes {
+impl EventSink for RunObserver {
     fn watches(&self) -> bool {
         true
     }
 
-    fn hear(&mut self, world: &World, step: &Stepped, mut event: Option<Event>, guards: &mut Vec<Guard>) {
-        self.checker.look(world, step);
+    fn hear(&mut self, world: &World, step: &StepReport, mut event: Option<Event>, guards: &mut Vec<Guard>) {
+        self.checker.check_step(world, step);
         let Some(new) = &mut event else { return };
         digest_event(&mut self.digest, new);
 
@@ -162,7 +169,7 @@ impl Audience for Eyes {
         }
 
         if !guards.is_empty() {
-            new.guards = self.decided.share(guards);
+            new.guards = self.guard_lists.share(guards);
         }
 
         if let Some(mut evicted) = oldest
@@ -186,25 +193,25 @@ impl Run {
     /// # Errors
     /// If the setup is invalid.
     pub fn new(setup: &Setup) -> Result<Run, RecordingError> {
-        Run::from_start(setup, Start::Empty)
+        Run::from_start(setup, StartState::Empty)
     }
 
     /// Creates a run that begins in the state `start`.
     ///
     /// # Errors
     /// If the setup or the starting state is invalid.
-    pub fn from_start(setup: &Setup, start: Start) -> Result<Run, RecordingError> {
+    pub fn from_start(setup: &Setup, start: StartState) -> Result<Run, RecordingError> {
         let world = start.world(setup)?;
         let setup = world.setup().clone();
 
-        let observer = Eyes {
-            checker: Checker::new(&world),
+        let observer = RunObserver {
+            checker: PropertyChecker::new(&world),
             events: VecDeque::new(),
             digest: Digest::default(),
             keep: TRACE_MAX,
-            decided: Decided::default(),
+            guard_lists: GuardListCache::default(),
         };
-        Ok(Run { world, eyes: observer, recording: Recording::new(setup, start), guards: Vec::new() })
+        Ok(Run { world, observer: observer, recording: Recording::new(setup, start), guards: Vec::new() })
     }
 
     /// Replays a recording to its end.
@@ -226,7 +233,7 @@ impl Run {
     }
 
     /// Advances to `moment`, unless it has already passed.
-    fn go_to(&mut self, moment: Stamp) -> Result<(), RecordingError> {
+    fn go_to(&mut self, moment: RunTimestamp) -> Result<(), RecordingError> {
         while self.step_before(moment).is_some() {
             if self.world.events() > EVENTS_MAX {
                 return Err(RecordingError::TooManyEvents(EVENTS_MAX));
@@ -238,20 +245,20 @@ impl Run {
     }
 
     /// Processes the next event, if it comes before the given moment.
-    fn step_before(&mut self, Stamp { at_us, k }: Stamp) -> Option<EventId> {
-        self.world.step_before(at_us, k, &mut Anyone::of(&mut self.eyes, &mut self.guards))
+    fn step_before(&mut self, RunTimestamp { at_us, k }: RunTimestamp) -> Option<EventId> {
+        self.world.step_before(at_us, k, &mut DynEventSink::of(&mut self.observer, &mut self.guards))
     }
 
     /// Whether an event is due before `moment`.
-    fn happens_before(&mut self, moment: Stamp) -> bool {
-        play::happens_before(&mut self.world, moment)
+    fn happens_before(&mut self, moment: RunTimestamp) -> bool {
+        playback::happens_before(&mut self.world, moment)
     }
 
     /// Keeps only the last `keep` events, or none. The digest and the checks are not touched.
     pub fn keep_events(&mut self, keep: usize) {
-        self.eyes.keep = keep;
-        while self.eyes.events.len() > keep {
-            self.eyes.events.pop_front();
+        self.observer.keep = keep;
+        while self.observer.events.len() > keep {
+            self.observer.events.pop_front();
         }
     }
 
@@ -263,38 +270,38 @@ impl Run {
 
     /// The checker of Raft's properties.
     #[must_use]
-    pub fn checker(&self) -> &Checker {
-        &self.eyes.checker
+    pub fn checker(&self) -> &PropertyChecker {
+        &self.observer.checker
     }
 
     /// The property violations found so far.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
-        self.eyes.checker.violations()
+        self.observer.checker.violations()
     }
 
     /// The recent events in the trace, oldest first.
     #[must_use]
     pub fn events(&self) -> &VecDeque<Arc<Event>> {
-        &self.eyes.events
+        &self.observer.events
     }
 
     /// Returns an event, if it is still in the trace.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Arc<Event>> {
-        let first = self.eyes.events.front()?.id;
-        self.eyes.events.get(usize::try_from(id.0.checked_sub(first.0)?).ok()?)
+        let first = self.observer.events.front()?.id;
+        self.observer.events.get(usize::try_from(id.0.checked_sub(first.0)?).ok()?)
     }
 
     /// The digest of everything that has happened so far.
     #[must_use]
     pub fn digest(&self) -> Digest {
-        self.eyes.digest
+        self.observer.digest
     }
 
     /// Returns the current moment, which is the timestamp of an action applied now.
     #[must_use]
-    pub fn stamp(&self) -> Stamp {
+    pub fn stamp(&self) -> RunTimestamp {
         moment(&self.world)
     }
 
@@ -306,7 +313,7 @@ impl Run {
 
     /// The actions applied so far.
     #[must_use]
-    pub fn actions(&self) -> &[Stamped] {
+    pub fn actions(&self) -> &[TimedAction] {
         &self.recording.actions
     }
 
@@ -318,37 +325,42 @@ impl Run {
 
     /// Advances to the next event and processes it. Returns `None` if no event is pending.
     pub fn step(&mut self) -> Option<EventId> {
-        self.world.step(&mut Anyone::of(&mut self.eyes, &mut self.guards))
+        self.world.step(&mut DynEventSink::of(&mut self.observer, &mut self.guards))
     }
 
     /// Processes all events up to `until_us`. In manual mode the clock does not move.
     pub fn run_until(&mut self, until_us: u64) {
-        self.world.run_until(until_us, &mut Anyone::of(&mut self.eyes, &mut self.guards));
+        self.world.run_until(until_us, &mut DynEventSink::of(&mut self.observer, &mut self.guards));
     }
 
     /// Applies an action now, and records it.
     ///
     /// # Errors
     /// The reason why the action was refused. The attempt is recorded all the same.
-    pub fn act(&mut self, action: Action) -> Result<EventId, Refusal> {
+    pub fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
         let when = self.stamp();
-        let result = self.world.act(&action, &mut Anyone::of(&mut self.eyes, &mut self.guards));
-        self.recording.actions.push(Stamped { when, action });
+        let result = self.world.act(&action, &mut DynEventSink::of(&mut self.observer, &mut self.guards));
+        self.recording.actions.push(TimedAction { when, action });
         result
     }
 
     /// Restores a run from a checkpoint of `recording`.
-    fn taken_up(checkpoint: &Checkpoint, recording: &Recording) -> Run {
+    fn from_checkpoint(checkpoint: &Checkpoint, recording: &Recording) -> Run {
         let Checkpoint { mut world, checker, digest, actions } = checkpoint.clone();
 
         // The recording may hold guests' steps that arrived after the checkpoint was taken.
-        if let Some(answers) = answers::of(&recording.start) {
-            world.seat(world.guest_seats(), Arc::new(answers));
+        if let Some(answers) = guest_answers::of(&recording.start) {
+            world.attach_guests(world.guest_ids(), Arc::new(answers));
         }
 
         let done = recording.actions.iter().take(actions).cloned().collect();
-        let observer =
-            Eyes { checker, events: VecDeque::new(), digest, keep: TRACE_MAX, decided: Decided::default() };
+        let observer = RunObserver {
+            checker,
+            events: VecDeque::new(),
+            digest,
+            keep: TRACE_MAX,
+            guard_lists: GuardListCache::default(),
+        };
 
         // The restored run has the current semantics, whichever version made the recording.
         let recording = Recording {
@@ -356,14 +368,14 @@ impl Run {
             end: recording.end,
             ..Recording::new(recording.setup.clone(), recording.start.clone())
         };
-        Run { world, eyes: observer, recording, guards: Vec::new() }
+        Run { world, observer: observer, recording, guards: Vec::new() }
     }
 
     /// Returns a copy of the run as it was at `moment`, or at the current moment if that is earlier.
     ///
     /// # Errors
     /// If the replay fails, as in [`Run::replay`].
-    pub fn branch_at(&self, moment: Stamp) -> Result<Run, RecordingError> {
+    pub fn branch_at(&self, moment: RunTimestamp) -> Result<Run, RecordingError> {
         let mut recording = self.recording();
         recording.actions.retain(|stamped| stamped.when <= moment);
         recording.end = moment.min(recording.end);

@@ -1,10 +1,10 @@
 //! Recordings: the setup, start state and timed actions that fully determine a run.
 
-use super::lists::{Listed, bounded};
-use crate::i18n::{Said, say};
+use super::bounded_list::{BoundedListItem, bounded};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::Rules;
 use crate::sim::{Action, Setup};
-use crate::spelling::Unread;
+use crate::spelling::JsonParseError;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -33,20 +33,20 @@ pub struct Recording {
     pub semantics: u32,
     /// The servers' initial state.
     #[serde(default)]
-    pub start: Start,
+    pub start: StartState,
     /// The cluster's size, seed, options and rules.
     pub setup: Setup,
     /// The actions, in order.
     #[serde(deserialize_with = "bounded")]
-    pub actions: Vec<Stamped>,
+    pub actions: Vec<TimedAction>,
     /// Where the run ends.
-    pub end: Stamp,
+    pub end: RunTimestamp,
 }
 
 /// The state in which a run's servers begin.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Start {
+pub enum StartState {
     /// A new cluster.
     #[default]
     Empty,
@@ -57,7 +57,7 @@ pub enum Start {
 /// A moment in a run: a virtual time, and a position among the events at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Stamp {
+pub struct RunTimestamp {
     /// The time, in microseconds from the start.
     pub at_us: u64,
     /// How many events at that time have already happened, not counting actions.
@@ -68,9 +68,9 @@ pub struct Stamp {
 /// An action and its moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Stamped {
+pub struct TimedAction {
     /// When the action is applied.
-    pub when: Stamp,
+    pub when: RunTimestamp,
     /// The recorded action.
     pub action: Action,
 }
@@ -81,7 +81,7 @@ pub enum RecordingError {
     /// The text is longer than [`TEXT_MAX`] bytes.
     TooLong(usize),
     /// The text is not a recording, or is truncated.
-    Unreadable(Unread),
+    Unreadable(JsonParseError),
     /// The format is newer than this version can read.
     Newer(u32),
     /// The semantics version is above [`SEMANTICS`].
@@ -91,7 +91,7 @@ pub enum RecordingError {
     /// The semantics version is 0, which has never existed.
     NoMeaning,
     /// The setup is invalid.
-    Setup(Said),
+    Setup(LocalizedText),
     /// The start state is invalid.
     Start(String),
     /// The run is longer than [`RUN_US_MAX`].
@@ -105,12 +105,12 @@ pub enum RecordingError {
 impl RecordingError {
     /// Returns the message for users, which says what is wrong and what to do.
     #[must_use]
-    pub fn said(&self) -> Said {
+    pub fn said(&self) -> LocalizedText {
         match self {
             RecordingError::TooLong(bytes) => {
                 say!("error-recording-too-long", bytes = *bytes, most = TEXT_MAX)
             }
-            RecordingError::Unreadable(why) => why.told("recording"),
+            RecordingError::Unreadable(why) => why.message("recording"),
             RecordingError::Newer(format) => {
                 say!(
                     "error-recording-newer",
@@ -143,7 +143,7 @@ impl fmt::Display for RecordingError {
 }
 
 /// Formats a time in seconds without rounding, so that a value just above a limit does not look equal to it.
-fn seconds(us: u64) -> Said {
+fn seconds(us: u64) -> LocalizedText {
     let text = format!("{}.{:06}", us / 1_000_000, us % 1_000_000);
     say!("time-s", number = text.trim_end_matches('0').trim_end_matches('.'))
 }
@@ -153,8 +153,8 @@ impl std::error::Error for RecordingError {}
 impl Recording {
     /// Creates a recording without actions.
     #[must_use]
-    pub fn new(setup: Setup, start: Start) -> Recording {
-        let end = Stamp::default();
+    pub fn new(setup: Setup, start: StartState) -> Recording {
+        let end = RunTimestamp::default();
         let format = if start.has_guests() { FORMAT_WITH_GUESTS } else { FORMAT };
         Recording { format, semantics: SEMANTICS, start, setup, actions: Vec::new(), end }
     }
@@ -168,9 +168,9 @@ impl Recording {
             return Err(RecordingError::TooLong(text.len()));
         }
 
-        let unreadable = |why: serde_json::Error| RecordingError::Unreadable(Unread::from(&why));
+        let unreadable = |why: serde_json::Error| RecordingError::Unreadable(JsonParseError::from(&why));
         // Read the version first, since the rest of a newer recording may not parse.
-        let version: Version = serde_json::from_str(text).map_err(unreadable)?;
+        let version: RecordingVersion = serde_json::from_str(text).map_err(unreadable)?;
         version.check()?;
         if version.format > FORMAT && !has_guests(text) {
             return Err(RecordingError::Newer(version.format));
@@ -205,13 +205,13 @@ impl Recording {
     /// # Errors
     /// See [`RecordingError`].
     pub fn check(&self) -> Result<(), RecordingError> {
-        Version { format: self.format, semantics: Some(self.semantics) }.check()?;
+        RecordingVersion { format: self.format, semantics: Some(self.semantics) }.check()?;
         if self.format > FORMAT && !self.start.has_guests() {
             return Err(RecordingError::Newer(self.format));
         }
         self.setup.check().map_err(RecordingError::Setup)?;
 
-        let mut last = Stamp::default();
+        let mut last = RunTimestamp::default();
         for (number, stamped) in (1..).zip(&self.actions) {
             if stamped.when < last {
                 return Err(RecordingError::OutOfOrder(number));
@@ -231,12 +231,12 @@ impl Recording {
 
 /// The version fields of a recording, parsed without the rest.
 #[derive(Deserialize)]
-pub(super) struct Version {
+pub(super) struct RecordingVersion {
     format: u32,
     semantics: Option<u32>,
 }
 
-impl Version {
+impl RecordingVersion {
     /// Checks that the format and the semantics are supported.
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         match (self.format, self.semantics) {
@@ -253,11 +253,11 @@ impl Version {
 #[inline(never)]
 fn has_guests(text: &str) -> bool {
     let recording: serde_json::Value = serde_json::from_str(text).unwrap_or_default();
-    recording["start"]["state"].as_str().is_some_and(|state| Start::State(state.into()).has_guests())
+    recording["start"]["state"].as_str().is_some_and(|state| StartState::State(state.into()).has_guests())
 }
 
-impl Listed for Stamped {
-    fn too_many(list: &[Stamped]) -> Option<Said> {
+impl BoundedListItem for TimedAction {
+    fn too_many(list: &[TimedAction]) -> Option<LocalizedText> {
         (list.len() > ACTIONS_MAX).then(|| say!("error-too-many-actions", most = ACTIONS_MAX))
     }
 }

@@ -1,30 +1,30 @@
 //! The arguments with which commands read and write recordings.
 
-use super::values::time;
+use super::value_parsers::parse_time_us;
 use crate::exit::{CliError, file_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
-use crate::terminal::{StyledText, complain};
+use crate::terminal::{StyledText, print_diagnostic};
 use clap::Args;
 use std::path::Path;
 use wavetank::explain;
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Action;
 use wavetank::timeline::link::{LinkError, is_link};
-use wavetank::timeline::shelf::runs_in;
+use wavetank::timeline::run_list::runs_in;
 use wavetank::timeline::{
-    BranchData, DOCUMENT, Document, DocumentError, FORMAT, Recording, RecordingError, SEMANTICS, Stamp,
-    TEXT_MAX,
+    BranchData, DOCUMENT, DocumentError, FORMAT, Recording, RecordingError, RunDocument, RunTimestamp,
+    SEMANTICS, TEXT_MAX,
 };
 
 /// The arguments that name a recording and change how it is replayed.
 #[derive(Args)]
-pub struct Source {
+pub struct ReplayArgs {
     /// The run: a file saved on the page, a recording, or a link; `-` is standard input
     #[arg(value_name = "FILE")]
     pub file: InputFile,
     /// Run until this time, such as 10s, 1500ms or 2m [default: the end of the recording]
-    #[arg(long, value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = parse_time_us)]
     until: Option<u64>,
     /// Turn this rule off for the whole run (`wavetank rules` lists them); can be repeated
     #[arg(long, value_name = "RULE", value_delimiter = ',')]
@@ -37,16 +37,16 @@ pub struct Source {
     paper: bool,
 }
 
-impl Source {
+impl ReplayArgs {
     /// Reads the recording, and applies `--on`, `--off`, `--paper` and `--until`.
-    pub fn recording(&self) -> Result<Recording, CliError> {
-        let mut recording = recording(&self.file)?;
+    pub fn read_recording(&self) -> Result<Recording, CliError> {
+        let mut recording = read_recording(&self.file)?;
         self.change_rules(&mut recording)?;
         if self.paper {
             restrict_to_paper(&mut recording);
         }
         if let Some(at_us) = self.until {
-            recording.end = Stamp { at_us, k: u32::MAX };
+            recording.end = RunTimestamp { at_us, k: u32::MAX };
             recording.actions.retain(|stamped| stamped.when <= recording.end);
         }
         recording.check().map_err(|why| file_error(&self.file, describe_recording_error(&why)))?;
@@ -89,7 +89,7 @@ fn restrict_to_paper(recording: &mut Recording) {
 
 /// Reads a recording from a file or a shared link. Of a document with several branches, returns the current
 /// one.
-pub fn recording(path: &InputFile) -> Result<Recording, CliError> {
+pub fn read_recording(path: &InputFile) -> Result<Recording, CliError> {
     let link = path.to_str().filter(|text| is_link(text) && !path.exists());
     let (name, text) = match link {
         // A link is too long to quote in an error message.
@@ -101,27 +101,29 @@ pub fn recording(path: &InputFile) -> Result<Recording, CliError> {
         return Err(file_error(name, format!("this file holds {runs} runs, one in each line. {advice}")));
     }
 
-    let document = Document::from_text(&text).map_err(|why| file_error(name, told_of_document(&why)))?;
+    let document =
+        RunDocument::from_text(&text).map_err(|why| file_error(name, describe_document_error(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
     let branch = branch.ok_or_else(|| file_error(name, "there is no branch in it."))?;
-    say_how_it_stands(name, &branch)?;
+    warn_of_older_semantics(name, &branch)?;
     Ok(branch.recording)
 }
 
 /// Warns on standard error if a recording made under older semantics may replay differently.
-fn say_how_it_stands(name: &Path, branch: &BranchData) -> Result<(), CliError> {
+fn warn_of_older_semantics(name: &Path, branch: &BranchData) -> Result<(), CliError> {
     let made_by = branch.recording.semantics;
     if made_by < SEMANTICS {
-        let standing = branch.standing().map_err(|why| file_error(name, describe_recording_error(&why)))?;
-        if let Some(sentence) = explain::standing(standing, made_by) {
-            complain(&format!("{}: {sentence}", name.display()));
+        let standing =
+            branch.replay_status().map_err(|why| file_error(name, describe_recording_error(&why)))?;
+        if let Some(sentence) = explain::describe_replay_status(standing, made_by) {
+            print_diagnostic(&format!("{}: {sentence}", name.display()));
         }
     }
     Ok(())
 }
 
 /// Words a document's error, with advice for users of the command line.
-fn told_of_document(why: &DocumentError) -> String {
+fn describe_document_error(why: &DocumentError) -> String {
     match why {
         DocumentError::Newer(version) | DocumentError::Link(LinkError::Newer(version)) => format!(
             "the run has version {version}, but this wavetank reads only up to version {DOCUMENT}. Use the version that \
@@ -150,15 +152,15 @@ pub fn describe_recording_error(why: &RecordingError) -> String {
 
 /// The form in which a command writes a run.
 #[derive(Args, Clone, Copy)]
-pub struct Saving {
+pub struct SaveRecordingArgs {
     /// Write the run as a document with digests, by which a later version can tell whether it replays the same
     #[arg(long)]
     digests: bool,
 }
 
-impl Saving {
+impl SaveRecordingArgs {
     /// Prints the report, and writes the recording to `out` if there are both.
-    pub fn deliver(
+    pub fn print_and_save(
         self,
         words: &StyledText,
         recording: Option<&Recording>,
@@ -170,7 +172,7 @@ impl Saving {
 
     pub fn save(self, recording: &Recording, path: &OutputFile) -> Result<(), CliError> {
         let text = match self.digests {
-            true => Document::with_digests(recording).map_err(|why| file_error(path, why))?.to_json(),
+            true => RunDocument::with_digests(recording).map_err(|why| file_error(path, why))?.to_json(),
             false => recording.to_json(),
         };
         path.write_text(&if path.is_stdout() { text + "\n" } else { text })

@@ -1,31 +1,34 @@
 //! The arguments that limit a state-space search, and the text that describes those limits.
 
-use crate::arguments::values::{bytes, threads};
+use crate::arguments::value_parsers::{parse_size, thread_count};
 use crate::exit::CliOutcome;
-use crate::formatting::count;
+use crate::formatting::pluralise;
 use crate::interrupt;
 use crate::progress::ProgressLine;
 use clap::{Args, ValueEnum};
-use wavetank::explore::{Bound, Bounds, Ended, Found, Grain as Step, Search, advice, search};
+use wavetank::explore::{
+    BoundKind, Granularity as Step, SearchBounds, SearchConfig, SearchResult, StopReason, search,
+    suggest_bounds,
+};
 use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
 
 #[derive(Args)]
-pub struct Limits {
+pub struct SearchLimitArgs {
     /// Turn this rule off (`wavetank rules` lists them); can be repeated
     #[arg(long, value_name = "RULE", value_delimiter = ',')]
     off: Vec<Rule>,
     /// Step size
     #[arg(long, value_enum, default_value = "gesture")]
-    grain: Grain,
+    grain: GranularityArg,
     /// Maximum number of steps in a run
     #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(..=1_000_000))]
     max: u32,
     /// Highest term [default: 4, or two more than at the start; for `reach`, that of the state]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=HIGHEST))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=TERM_AND_LOG_MAX))]
     terms: Option<u64>,
     /// Longest log [default: 3, or two more than at the start; for `reach`, that of the state]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=HIGHEST))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..=TERM_AND_LOG_MAX))]
     logs: Option<u64>,
     /// Maximum number of restarts in a run
     #[arg(long, value_name = "N", default_value_t = 2)]
@@ -40,7 +43,7 @@ pub struct Limits {
     #[arg(long)]
     no_heartbeats: bool,
     /// Stop when the search uses this much memory
-    #[arg(long, value_name = "SIZE", default_value = "2GiB", value_parser = bytes)]
+    #[arg(long, value_name = "SIZE", default_value = "2GiB", value_parser = parse_size)]
     memory: u64,
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
@@ -48,17 +51,17 @@ pub struct Limits {
 }
 
 /// The highest term, and the longest log, that a search takes.
-pub const HIGHEST: u64 = 1000;
+pub const TERM_AND_LOG_MAX: u64 = 1000;
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Grain {
+enum GranularityArg {
     /// A timeout, a request with its reply, a command, a crash with restart, or a message held back
     Gesture,
     /// The same, but each message is sent in one step and arrives in another
     Message,
 }
 
-impl Limits {
+impl SearchLimitArgs {
     /// The rules in force.
     pub fn rules(&self) -> Rules {
         Rules::without(&self.off)
@@ -67,14 +70,14 @@ impl Limits {
     /// The granularity of the search's steps.
     pub fn grain(&self) -> Step {
         match self.grain {
-            Grain::Gesture => Step::Gesture,
-            Grain::Message => Step::Message,
+            GranularityArg::Gesture => Step::Gesture,
+            GranularityArg::Message => Step::Message,
         }
     }
 
     /// Overrides the limits of `usual` with those given on the command line.
-    pub fn apply(&self, usual: Search) -> Search {
-        let bounds = Bounds {
+    pub fn apply(&self, usual: SearchConfig) -> SearchConfig {
+        let bounds = SearchBounds {
             term_max: self.terms.unwrap_or(usual.bounds.term_max),
             log_max: self.logs.unwrap_or(usual.bounds.log_max),
             restarts_max: self.restarts,
@@ -83,19 +86,19 @@ impl Limits {
             heartbeats: !self.no_heartbeats,
             ..usual.bounds
         };
-        let threads = threads(self.threads);
-        let stop = interrupt::heeded();
-        Search { bounds, steps_max: self.max, bytes_max: self.memory, threads, stop, ..usual }
+        let threads = thread_count(self.threads);
+        let stop = interrupt::enable_graceful_stop();
+        SearchConfig { bounds, steps_max: self.max, bytes_max: self.memory, threads, stop, ..usual }
     }
 }
 
 /// Runs a search, with a progress line.
-pub fn look(within: &Search) -> Found {
+pub fn search_with_progress(within: &SearchConfig) -> SearchResult {
     let mut progress = ProgressLine::new();
     search(within, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
-            let (steps, states) = (count(at.depth.into(), "step"), count(at.states, "state"));
+            let (steps, states) = (pluralise(at.depth.into(), "step"), pluralise(at.states, "state"));
             format!("{steps} deep, {states}, {} in the queue, {mib} MiB", at.frontier)
         });
         true
@@ -103,30 +106,30 @@ pub fn look(within: &Search) -> Found {
 }
 
 /// Maps the reason why a search stopped to an exit status.
-pub fn end(ended: Ended) -> CliOutcome {
+pub fn search_outcome(ended: StopReason) -> CliOutcome {
     match ended {
-        Ended::Found => CliOutcome::Success,
-        Ended::Exhausted => CliOutcome::Negative,
-        Ended::Cancelled => CliOutcome::Interrupted,
-        Ended::Steps | Ended::States | Ended::Memory => CliOutcome::LimitReached,
+        StopReason::Found => CliOutcome::Success,
+        StopReason::Exhausted => CliOutcome::Negative,
+        StopReason::Cancelled => CliOutcome::Interrupted,
+        StopReason::Steps | StopReason::States | StopReason::Memory => CliOutcome::LimitReached,
     }
 }
 
 /// Returns the name of a stop reason in JSON output.
-pub fn name(ended: Ended) -> &'static str {
+pub fn stop_reason_name(ended: StopReason) -> &'static str {
     match ended {
-        Ended::Found => "found",
-        Ended::Exhausted => "exhausted",
-        Ended::Steps => "steps",
-        Ended::States => "states",
-        Ended::Memory => "memory",
-        Ended::Cancelled => "interrupted",
+        StopReason::Found => "found",
+        StopReason::Exhausted => "exhausted",
+        StopReason::Steps => "steps",
+        StopReason::States => "states",
+        StopReason::Memory => "memory",
+        StopReason::Cancelled => "interrupted",
     }
 }
 
 /// The bounds of a search, in words.
-pub fn bounds(within: &Search) -> String {
-    let Bounds { term_max, log_max, restarts_max, messages_max, .. } = within.bounds;
+pub fn describe_bounds(within: &SearchConfig) -> String {
+    let SearchBounds { term_max, log_max, restarts_max, messages_max, .. } = within.bounds;
     let mut bounds = vec![
         format!("terms ≤ {term_max}"),
         format!("log length ≤ {log_max}"),
@@ -146,21 +149,22 @@ pub fn bounds(within: &Search) -> String {
 }
 
 /// Suggests other limits as flags, such as `--terms 5`. `None` if no change would help.
-pub fn flags(within: &Search, found: &Found) -> Option<String> {
-    let flag = |(bound, value): (Bound, u64)| format!("--{} {value}", bound.name());
-    let flags: Vec<String> = advice(within, found).into_iter().map(flag).collect();
+pub fn suggest_flags(within: &SearchConfig, found: &SearchResult) -> Option<String> {
+    let flag = |(bound, value): (BoundKind, u64)| format!("--{} {value}", bound.name());
+    let flags: Vec<String> = suggest_bounds(within, found).into_iter().map(flag).collect();
     (!flags.is_empty()).then(|| flags.join(" "))
 }
 
 /// How much of the state space a search has seen.
-pub fn explored(found: &Found) -> String {
-    let (states, steps) = (count(found.progress.states, "state"), count(found.progress.steps, "transition"));
+pub fn describe_explored(found: &SearchResult) -> String {
+    let (states, steps) =
+        (pluralise(found.progress.states, "state"), pluralise(found.progress.steps, "transition"));
     format!("{states} and {steps} explored")
 }
 
 /// Formats a size in the largest unit that divides it exactly.
-pub fn size(bytes: u64) -> String {
+pub fn format_size(bytes: u64) -> String {
     let units = [(1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")];
     let unit = units.into_iter().find(|(unit, _)| bytes >= *unit && bytes.is_multiple_of(*unit));
-    unit.map_or_else(|| count(bytes, "byte"), |(unit, name)| format!("{} {name}", bytes / unit))
+    unit.map_or_else(|| pluralise(bytes, "byte"), |(unit, name)| format!("{} {name}", bytes / unit))
 }

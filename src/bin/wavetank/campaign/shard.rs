@@ -12,11 +12,11 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
-use wavetank::explore::{Ending, Fingerprint, Hit, Plan, Report};
+use wavetank::explore::{FaultPlan, FuzzFinding, FuzzReport, HealingMode, ViolationFingerprint};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::Seed;
-use wavetank::timeline::{Document, Recording};
-use wavetank_guest::Failure;
+use wavetank::timeline::{Recording, RunDocument};
+use wavetank_guest::GuestTestFailure;
 
 const FORMAT: &str = "wavetank-shard";
 const VERSION: u32 = 1;
@@ -28,10 +28,10 @@ const BYTES_MAX: u64 = 1 << 30;
 /// One worker's range of seeds in a campaign, and its results so far.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Shard {
+pub struct CampaignShard {
     format: String,
     version: u32,
-    pub recipe: Recipe,
+    pub recipe: CampaignSettings,
     /// The half-open range of the whole campaign's seeds. `None` if each shard starts at a random seed and
     /// runs until its time is up.
     pub campaign: Option<[Seed; 2]>,
@@ -45,7 +45,7 @@ pub struct Shard {
     pub canary: Option<Rule>,
     /// The real time spent on this shard.
     pub worked_ms: u64,
-    pub sums: Sums,
+    pub sums: CampaignTotals,
     /// Seeds not yet counted in `sums` whose runs panicked or hung. They are not run again.
     pub given_up: Vec<(Seed, AbortReason)>,
 }
@@ -53,14 +53,14 @@ pub struct Shard {
 /// The settings and the build that, together with a seed, determine a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Recipe {
+pub struct CampaignSettings {
     pub wavetank: String,
     pub semantics: u32,
     /// The digest of seed 0's run, which distinguishes builds of one version.
     pub digest: String,
-    pub plan: Plan,
+    pub plan: FaultPlan,
     pub length_us: u64,
-    pub ending: Ending,
+    pub ending: HealingMode,
     pub servers: Option<u8>,
     pub off: Rules,
     pub paper: bool,
@@ -72,20 +72,20 @@ pub struct Recipe {
 /// The totals of a set of runs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Sums {
+pub struct CampaignTotals {
     pub runs: u64,
     pub simulated_us: u64,
     /// Event counters by name, such as `crashes`.
     pub counts: BTreeMap<String, u64>,
     /// The distinct findings, sorted by cause.
-    pub finds: Vec<Find>,
+    pub finds: Vec<CampaignFinding>,
 }
 
 /// One kind of failure, with the smallest run that shows it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Find {
-    pub what: What,
+pub struct CampaignFinding {
+    pub what: FindingCause,
     /// The number of runs that failed in this way.
     pub runs: u64,
     /// The seed of the smallest such run.
@@ -94,28 +94,33 @@ pub struct Find {
     pub recording: Option<Recording>,
     /// For a user's server: the failed check, with the inputs that led to it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub failure: Option<Failure>,
+    pub failure: Option<GuestTestFailure>,
     /// For a user's server: the failing run, with the server's answers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub run: Option<Document>,
+    pub run: Option<RunDocument>,
 }
 
 /// The cause by which findings are grouped.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum What {
-    Violation(Fingerprint),
+pub enum FindingCause {
+    Violation(ViolationFingerprint),
     /// A run that panicked or hung.
     Unfinished(AbortReason),
     /// The name of a check that a user's server fails.
     Guest(String),
 }
 
-impl Shard {
+impl CampaignShard {
     /// Returns a shard with no runs yet.
-    pub fn new(recipe: Recipe, campaign: Option<Range<u64>>, shard: (u64, u64), seeds: &Range<u64>) -> Shard {
+    pub fn new(
+        recipe: CampaignSettings,
+        campaign: Option<Range<u64>>,
+        shard: (u64, u64),
+        seeds: &Range<u64>,
+    ) -> CampaignShard {
         let end = campaign.is_some().then_some(Seed(seeds.end));
-        Shard {
+        CampaignShard {
             format: FORMAT.into(),
             version: if recipe.guest { GUEST_VERSION } else { VERSION },
             recipe,
@@ -125,13 +130,13 @@ impl Shard {
             end,
             canary: None,
             worked_ms: 0,
-            sums: Sums::default(),
+            sums: CampaignTotals::default(),
             given_up: Vec::new(),
         }
     }
 
     /// Reads a shard's file. `None` if the file does not exist.
-    pub fn read(path: &Path) -> Result<Option<Shard>, CliError> {
+    pub fn read(path: &Path) -> Result<Option<CampaignShard>, CliError> {
         if !path.exists() {
             return Ok(None);
         }
@@ -159,8 +164,8 @@ impl Shard {
             _ => return Err(broken(format!("its format is not {FORMAT}"))),
         }
 
-        let shard: Shard = serde_json::from_str(&text).map_err(|why| broken(why.to_string()))?;
-        if shard.end.is_some_and(|end| shard.next() > end.0)
+        let shard: CampaignShard = serde_json::from_str(&text).map_err(|why| broken(why.to_string()))?;
+        if shard.end.is_some_and(|end| shard.next_seed() > end.0)
             || shard.from.0.checked_add(shard.sums.runs).is_none()
         {
             return Err(broken("it has more runs than seeds".into()));
@@ -175,19 +180,19 @@ impl Shard {
     }
 
     /// Returns the first seed that has not been run.
-    pub fn next(&self) -> u64 {
+    pub fn next_seed(&self) -> u64 {
         self.from.0.saturating_add(self.sums.runs)
     }
 
     /// Whether all seeds of the shard have been run.
     pub fn is_done(&self) -> bool {
-        self.end == Some(Seed(self.next()))
+        self.end == Some(Seed(self.next_seed()))
     }
 }
 
-impl Recipe {
+impl CampaignSettings {
     /// Describes the first field in which `other` differs, with both values.
-    pub fn difference(&self, other: &Recipe) -> Option<String> {
+    pub fn difference(&self, other: &CampaignSettings) -> Option<String> {
         let fields = |recipe| serde_json::to_value(recipe).unwrap_or_default();
         let (own, others) = (fields(self), fields(other));
         if self.guest != other.guest {
@@ -198,12 +203,12 @@ impl Recipe {
     }
 }
 
-impl Sums {
+impl CampaignTotals {
     /// Returns the totals of the fuzzer's report on a single run.
-    pub fn of(report: Report) -> Sums {
-        let find = report.first.and_then(|Hit { seed, violation, recording }| {
-            let what = What::Violation(Fingerprint::of(&recording, &violation?));
-            Some(Find {
+    pub fn from_report(report: FuzzReport) -> CampaignTotals {
+        let find = report.first.and_then(|FuzzFinding { seed, violation, recording }| {
+            let what = FindingCause::Violation(ViolationFingerprint::of(&recording, &violation?));
+            Some(CampaignFinding {
                 what,
                 runs: 1,
                 seed: Seed(seed),
@@ -212,7 +217,7 @@ impl Sums {
                 run: None,
             })
         });
-        Sums {
+        CampaignTotals {
             runs: report.runs,
             simulated_us: report.simulated_us,
             counts: report.counts.iter().map(|(what, times)| (what.to_owned(), times)).collect(),
@@ -221,20 +226,20 @@ impl Sums {
     }
 
     /// Returns the totals of one run that panicked or hung.
-    pub fn lost(seed: u64, why: AbortReason) -> Sums {
-        let find = Find {
-            what: What::Unfinished(why),
+    pub fn from_aborted_run(seed: u64, why: AbortReason) -> CampaignTotals {
+        let find = CampaignFinding {
+            what: FindingCause::Unfinished(why),
             runs: 1,
             seed: Seed(seed),
             recording: None,
             failure: None,
             run: None,
         };
-        Sums { runs: 1, finds: vec![find], ..Sums::default() }
+        CampaignTotals { runs: 1, finds: vec![find], ..CampaignTotals::default() }
     }
 
     /// Adds other totals. The result does not depend on the order of additions.
-    pub fn add(&mut self, other: Sums) {
+    pub fn add(&mut self, other: CampaignTotals) {
         self.runs += other.runs;
         self.simulated_us += other.simulated_us;
         for (what, times) in other.counts {
@@ -249,13 +254,13 @@ impl Sums {
     }
 
     /// Returns the number of runs with a finding.
-    pub fn hits(&self) -> u64 {
+    pub fn failed_runs(&self) -> u64 {
         self.finds.iter().map(|find| find.runs).sum()
     }
 }
 
-impl Find {
-    fn add(&mut self, other: Find) {
+impl CampaignFinding {
+    fn add(&mut self, other: CampaignFinding) {
         let runs = self.runs + other.runs;
         if other.size() < self.size() {
             *self = other;

@@ -1,8 +1,8 @@
 //! `wavetank check-history`: is a history of clients linearizable?
 
-use crate::arguments::values::bytes;
+use crate::arguments::value_parsers::parse_size;
 use crate::exit::{CliOutcome, CliResult, file_error};
-use crate::formatting::{count, json_line};
+use crate::formatting::{json_line, pluralise};
 use crate::input_file::InputFile;
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
@@ -11,9 +11,12 @@ use crate::progress::ProgressLine;
 use crate::terminal::StyledText;
 use clap::Args;
 use serde::Serialize;
-use wavetank::check::linearizability::{Bound, Bounds, Failure, Judgement, Verdict, judge};
+use wavetank::check::linearizability::{
+    LinearizabilityFailure, LinearizabilityLimits, LinearizabilityReport, LinearizabilityStopReason,
+    LinearizabilityVerdict, judge,
+};
 use wavetank::i18n::say;
-use wavetank::import::history::{Account, read_from};
+use wavetank::import::history::{ImportedHistory, read_from};
 use wavetank::import::printable;
 use wavetank::layout::history::{picture, svg};
 
@@ -29,7 +32,7 @@ pub struct CheckHistoryArgs {
     #[arg(long, value_name = "N")]
     steps: Option<u64>,
     /// Memory limit of the search, not counting the history itself
-    #[arg(long, value_name = "SIZE", default_value = "256MB", value_parser = bytes)]
+    #[arg(long, value_name = "SIZE", default_value = "256MB", value_parser = parse_size)]
     memory: u64,
     /// Print the result as one line of JSON, with the order that was found
     #[arg(long)]
@@ -42,40 +45,41 @@ pub struct CheckHistoryArgs {
 /// The longest history, in bytes.
 const BYTES_MAX: u64 = 256 << 20;
 /// How many operations of an order are printed. The JSON has all of them.
-const TOLD: usize = 5;
+const PRINTED_MAX: usize = 5;
 
 pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
     let account = {
         let text = arguments.file.read_text(BYTES_MAX)?;
         read_from(&text, arguments.initial.as_deref())
-            .map_err(|why| file_error(&arguments.file, printable(&ended(&why))))?
+            .map_err(|why| file_error(&arguments.file, printable(&with_full_stop(&why))))?
     };
     check_outputs(&arguments.svg, [&arguments.file])?;
 
-    let bounds = Bounds { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
-    interrupt::heeded();
+    let bounds =
+        LinearizabilityLimits { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
+    interrupt::enable_graceful_stop();
     let mut progress = ProgressLine::new();
     let judgement = judge(&account.history, bounds, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
-            let (keys, steps) = (count(at.keys as u64, "key"), count(at.steps, "step"));
+            let (keys, steps) = (pluralise(at.keys as u64, "key"), pluralise(at.steps, "step"));
             format!("{} of {keys} checked, {steps}, {mib} MiB", at.judged)
         });
-        !interrupt::asked()
+        !interrupt::is_requested()
     });
     drop(progress);
 
-    let stopped = judgement.keys.iter().any(|key| key.bound == Some(Bound::Stopped));
+    let stopped = judgement.keys.iter().any(|key| key.bound == Some(LinearizabilityStopReason::Stopped));
     let outcome = match judgement.verdict {
-        Verdict::Yes => CliOutcome::Success,
-        Verdict::No(_) => CliOutcome::Negative,
-        Verdict::Undecided if stopped => CliOutcome::Interrupted,
-        Verdict::Undecided => CliOutcome::LimitReached,
+        LinearizabilityVerdict::Yes => CliOutcome::Success,
+        LinearizabilityVerdict::No(_) => CliOutcome::Negative,
+        LinearizabilityVerdict::Undecided if stopped => CliOutcome::Interrupted,
+        LinearizabilityVerdict::Undecided => CliOutcome::LimitReached,
     };
     let words = if arguments.json {
-        StyledText::plain(json(&account, &judgement, arguments))
+        StyledText::plain(format_json(&account, &judgement, arguments))
     } else {
-        StyledText::verdict(outcome, &told(&account, &judgement, arguments))
+        StyledText::verdict(outcome, &format_text(&account, &judgement, arguments))
     };
     print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
@@ -86,12 +90,20 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
 }
 
 /// Formats the verdict and the remarks as text.
-fn told(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
-    let count = count(account.places.len() as u64, "operation");
+fn format_text(
+    account: &ImportedHistory,
+    judgement: &LinearizabilityReport,
+    arguments: &CheckHistoryArgs,
+) -> String {
+    let count = pluralise(account.places.len() as u64, "operation");
     let verdict = match &judgement.verdict {
-        Verdict::Yes => format!("{count}: linearizable.\n"),
-        Verdict::No(failure) => format!("{count}: not linearizable.\n{}", told_of_failure(account, failure)),
-        Verdict::Undecided => format!("{count}: undecided.\n{}", told_of_bounds(judgement, arguments)),
+        LinearizabilityVerdict::Yes => format!("{count}: linearizable.\n"),
+        LinearizabilityVerdict::No(failure) => {
+            format!("{count}: not linearizable.\n{}", describe_failure(account, failure))
+        }
+        LinearizabilityVerdict::Undecided => {
+            format!("{count}: undecided.\n{}", describe_limits(judgement, arguments))
+        }
     };
     remarks(account, judgement, arguments)
         .iter()
@@ -99,20 +111,25 @@ fn told(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) 
 }
 
 /// Returns notes on how the file was read, and on the initial values that a negative verdict assumes.
-fn remarks(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> Vec<String> {
-    let is_assumed = matches!(judgement.verdict, Verdict::No(_)) && arguments.initial.is_none();
+fn remarks(
+    account: &ImportedHistory,
+    judgement: &LinearizabilityReport,
+    arguments: &CheckHistoryArgs,
+) -> Vec<String> {
+    let is_assumed =
+        matches!(judgement.verdict, LinearizabilityVerdict::No(_)) && arguments.initial.is_none();
     let assumed =
         is_assumed.then(|| format!("{} If not, use --initial VALUE.", say!("history-assumed-empty")));
     account.remarks.iter().map(ToString::to_string).chain(assumed).collect()
 }
 
-fn told_of_failure(account: &Account, failure: &Failure) -> String {
-    let Failure { key, of_key, order, nowhere, .. } = failure;
+fn describe_failure(account: &ImportedHistory, failure: &LinearizabilityFailure) -> String {
+    let LinearizabilityFailure { key, of_key, order, nowhere, .. } = failure;
     let lines = |places: &[usize]| -> String {
-        places.iter().map(|place| format!("  {}\n", account.told(&account.history.0[*place]))).collect()
+        places.iter().map(|place| format!("  {}\n", account.describe(&account.history.0[*place]))).collect()
     };
     let mut told = format!("{}\n", account.sentence(failure));
-    if let Some(from) = order.len().checked_sub(1).map(|last| (last + 1).saturating_sub(TOLD)) {
+    if let Some(from) = order.len().checked_sub(1).map(|last| (last + 1).saturating_sub(PRINTED_MAX)) {
         let last = if from > 0 { ", ending with" } else { "" };
         let (many, key) = (order.len(), printable(key));
         told += &format!(
@@ -125,15 +142,15 @@ fn told_of_failure(account: &Account, failure: &Failure) -> String {
         && !others.is_empty()
     {
         told += "None of these operations fits next either:\n";
-        told += &lines(&others[..others.len().min(TOLD)]);
-        if others.len() > TOLD {
-            told += &format!("  and {} more\n", others.len() - TOLD);
+        told += &lines(&others[..others.len().min(PRINTED_MAX)]);
+        if others.len() > PRINTED_MAX {
+            told += &format!("  and {} more\n", others.len() - PRINTED_MAX);
         }
     }
     told
 }
 
-fn told_of_bounds(judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
+fn describe_limits(judgement: &LinearizabilityReport, arguments: &CheckHistoryArgs) -> String {
     let reached = |bound| {
         let keys: Vec<&str> = judgement
             .keys
@@ -141,30 +158,31 @@ fn told_of_bounds(judgement: &Judgement, arguments: &CheckHistoryArgs) -> String
             .filter(|key| key.bound == Some(bound))
             .map(|key| key.key.as_str())
             .collect();
-        let more = keys.len().saturating_sub(TOLD);
-        let names: Vec<String> = keys.iter().take(TOLD).map(|key| format!("‘{}’", printable(key))).collect();
+        let more = keys.len().saturating_sub(PRINTED_MAX);
+        let names: Vec<String> =
+            keys.iter().take(PRINTED_MAX).map(|key| format!("‘{}’", printable(key))).collect();
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
         (!keys.is_empty()).then(|| names.join(", ") + &more)
     };
 
-    let steps = reached(Bound::Steps).map(|keys| {
+    let steps = reached(LinearizabilityStopReason::Steps).map(|keys| {
         let steps = arguments.steps.unwrap_or(u64::MAX);
         let were = if steps == 1 { "step was" } else { "steps were" };
         format!("{steps} {were} not enough for {keys}. Raise --steps, or leave it out.\n")
     });
-    let memory = reached(Bound::Memory).map(|keys| {
+    let memory = reached(LinearizabilityStopReason::Memory).map(|keys| {
         let mb = arguments.memory / 1_000_000;
         format!("{mb} MB of memory was not enough for {keys}. Raise --memory.\n")
     });
-    let stopped =
-        reached(Bound::Stopped).map(|keys| format!("Stopped before the search for {keys} was finished.\n"));
+    let stopped = reached(LinearizabilityStopReason::Stopped)
+        .map(|keys| format!("Stopped before the search for {keys} was finished.\n"));
 
     let progress = judgement.progress;
     let judged = format!(
         "Linearizable so far: {} of {}, after {}.\n",
         progress.judged,
-        count(progress.keys as u64, "key"),
-        count(progress.steps, "step")
+        pluralise(progress.keys as u64, "key"),
+        pluralise(progress.steps, "step")
     );
     [steps, memory, stopped, Some(judged)].into_iter().flatten().collect()
 }
@@ -172,13 +190,13 @@ fn told_of_bounds(judgement: &Judgement, arguments: &CheckHistoryArgs) -> String
 /// The output of `check-history --json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Line<'a> {
+struct HistoryVerdictJson<'a> {
     format: &'static str,
     version: u32,
     operations: usize,
     verdict: &'static str,
     sentence: Option<String>,
-    keys: Vec<OfKey<'a>>,
+    keys: Vec<KeyVerdictJson<'a>>,
     keys_judged: usize,
     steps: u64,
     remarks: Vec<String>,
@@ -186,38 +204,47 @@ struct Line<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct OfKey<'a> {
+struct KeyVerdictJson<'a> {
     key: &'a str,
     order: Vec<usize>,
     fits_nowhere: Vec<usize>,
     bound: Option<&'static str>,
 }
 
-fn json(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) -> String {
+fn format_json(
+    account: &ImportedHistory,
+    judgement: &LinearizabilityReport,
+    arguments: &CheckHistoryArgs,
+) -> String {
     let in_file =
         |places: &[usize]| places.iter().filter_map(|at| account.places.get(*at).copied()).collect();
-    let found = judgement.keys.iter().map(|of_key| OfKey {
+    let found = judgement.keys.iter().map(|of_key| KeyVerdictJson {
         key: &of_key.key,
         order: in_file(&of_key.order),
         fits_nowhere: Vec::new(),
         bound: of_key.bound.map(|bound| match bound {
-            Bound::Steps => "steps",
-            Bound::Memory => "memory",
-            Bound::Stopped => "interrupt",
+            LinearizabilityStopReason::Steps => "steps",
+            LinearizabilityStopReason::Memory => "memory",
+            LinearizabilityStopReason::Stopped => "interrupt",
         }),
     });
-    let mut keys: Vec<OfKey> = found.collect();
+    let mut keys: Vec<KeyVerdictJson> = found.collect();
     let (verdict, sentence) = match &judgement.verdict {
-        Verdict::Yes => ("linearizable", None),
-        Verdict::Undecided => ("undecided", None),
-        Verdict::No(failure) => {
-            let Failure { key, order, nowhere, .. } = failure;
-            keys.push(OfKey { key, order: in_file(order), fits_nowhere: in_file(nowhere), bound: None });
+        LinearizabilityVerdict::Yes => ("linearizable", None),
+        LinearizabilityVerdict::Undecided => ("undecided", None),
+        LinearizabilityVerdict::No(failure) => {
+            let LinearizabilityFailure { key, order, nowhere, .. } = failure;
+            keys.push(KeyVerdictJson {
+                key,
+                order: in_file(order),
+                fits_nowhere: in_file(nowhere),
+                bound: None,
+            });
             ("notLinearizable", Some(account.sentence(failure)))
         }
     };
 
-    let line = Line {
+    let line = HistoryVerdictJson {
         format: "wavetank-check-history",
         version: 1,
         operations: account.places.len(),
@@ -232,6 +259,6 @@ fn json(account: &Account, judgement: &Judgement, arguments: &CheckHistoryArgs) 
 }
 
 /// Adds a full stop to a sentence that lacks one.
-fn ended(why: &str) -> String {
+fn with_full_stop(why: &str) -> String {
     if why.ends_with(['.', '?']) { why.into() } else { format!("{why}.") }
 }

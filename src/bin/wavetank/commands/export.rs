@@ -1,30 +1,30 @@
 //! `wavetank export`: replays a run, and writes it in another program's format.
 
-use crate::arguments::recording::{Source, describe_recording_error};
-use crate::arguments::values::time;
+use crate::arguments::recording::{ReplayArgs, describe_recording_error};
+use crate::arguments::value_parsers::parse_time_us;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::complain;
+use crate::terminal::print_diagnostic;
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
-use wavetank::export::{Form, Listener, Moment, TellError, tell};
-use wavetank::i18n::Arg;
+use wavetank::export::{EventReplayError, ExportFormat, ReplayListener, ReplayedEvent, replay_into};
+use wavetank::i18n::TextArgument;
 use wavetank::sim::World;
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
 pub struct ExportArgs {
     #[command(flatten)]
-    source: Source,
+    source: ReplayArgs,
     /// Output format
-    #[arg(long, value_parser = form(), value_name = "FORMAT")]
-    to: Form,
+    #[arg(long, value_parser = format_parser(), value_name = "FORMAT")]
+    to: ExportFormat,
     /// Begin at this time, such as 10s or 1500ms: only for Mermaid and PlantUML
-    #[arg(long, value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = parse_time_us)]
     from: Option<u64>,
     /// Write to this file
     #[arg(short, long, value_name = "FILE", default_value = "-")]
@@ -32,48 +32,51 @@ pub struct ExportArgs {
 }
 
 /// Reads the name of a format, and lists them all in the help.
-fn form() -> impl TypedValueParser<Value = Form> {
-    let value = |form: Form| PossibleValue::new(form.file().0).help(form.about().to_string());
-    let named = |name: String| Form::ALL.into_iter().find(|form| form.file().0 == name);
-    PossibleValuesParser::new(Form::ALL.map(value)).try_map(move |name| named(name).ok_or("no such format"))
+fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
+    let value = |form: ExportFormat| PossibleValue::new(form.file().0).help(form.description().to_string());
+    let named = |name: String| ExportFormat::ALL.into_iter().find(|form| form.file().0 == name);
+    PossibleValuesParser::new(ExportFormat::ALL.map(value))
+        .try_map(move |name| named(name).ok_or("no such format"))
 }
 
 pub fn export(arguments: &ExportArgs) -> CliResult {
     let file = &arguments.source.file;
-    let recording = arguments.source.recording()?;
+    let recording = arguments.source.read_recording()?;
     let form = match (arguments.to, arguments.from) {
         (form, None) => form,
-        (Form::Sequence { dialect, .. }, Some(from_us)) => Form::Sequence { dialect, from_us },
+        (ExportFormat::Sequence { dialect, .. }, Some(from_us)) => {
+            ExportFormat::Sequence { dialect, from_us }
+        }
         (_, Some(_)) => {
             let why = "--from is only for --to mermaid and --to plantuml. Remove it.";
             return Err(CliError::Message(why.into()));
         }
     };
-    if let Some(why) = form.objection(&recording) {
+    if let Some(why) = form.unsupported_reason(&recording) {
         return Err(file_error(file, why));
     }
 
     check_outputs([&arguments.out], [file])?;
     let mut sink = arguments.out.create()?;
     let done = {
-        let (mut out, remark) = (&mut sink, |remark| complain(&String::from(remark)));
-        let watch = Watch { end_us: recording.end.at_us, progress: ProgressLine::new() };
-        tell(&recording, &mut (form.writer(&mut out, &remark), watch)).map(drop)
+        let (mut out, remark) = (&mut sink, |remark| print_diagnostic(&String::from(remark)));
+        let watch = ExportProgressListener { end_us: recording.end.at_us, progress: ProgressLine::new() };
+        replay_into(&recording, &mut (form.writer(&mut out, &remark), watch)).map(drop)
     };
     match done {
         Ok(()) => sink.finish().map(|()| CliOutcome::Success),
-        Err(TellError::Recording(why)) => Err(file_error(file, describe_recording_error(&why))),
-        Err(TellError::Listener(why)) => Err(sink.trouble(&why)),
+        Err(EventReplayError::Recording(why)) => Err(file_error(file, describe_recording_error(&why))),
+        Err(EventReplayError::Listener(why)) => Err(sink.write_error(&why)),
     }
 }
 
 /// Shows the progress of an export, and stops it on Ctrl-C.
-struct Watch {
+struct ExportProgressListener {
     end_us: u64,
     progress: ProgressLine,
 }
 
-impl Listener for Watch {
+impl ReplayListener for ExportProgressListener {
     fn remembers(&self) -> usize {
         0
     }
@@ -82,9 +85,9 @@ impl Listener for Watch {
         Ok(())
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         let (now, end) = (moment.event.at_us, self.end_us);
-        self.progress.show(|| format!("{} of {}", Arg::Time(now), Arg::Time(end)));
-        interrupt::go_on()
+        self.progress.show(|| format!("{} of {}", TextArgument::Time(now), TextArgument::Time(end)));
+        interrupt::check()
     }
 }

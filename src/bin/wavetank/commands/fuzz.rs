@@ -5,19 +5,21 @@
 
 mod campaign;
 
-use crate::arguments::recording::Saving;
-use crate::arguments::values::{deadline, length, output_folder, seeds, shard, threads, wait};
+use crate::arguments::recording::SaveRecordingArgs;
+use crate::arguments::value_parsers::{
+    output_folder, parse_deadline, parse_duration, parse_length_us, parse_seeds, parse_shard, thread_count,
+};
 use crate::campaign::shard::shard_seeds;
-use crate::campaign::shard_writer::how_far;
-use crate::commands::run::{broken, witness};
+use crate::campaign::shard_writer::estimate_progress;
+use crate::commands::run::{collect_violations, format_violation};
 use crate::exit::{CliError, CliOutcome, CliResult};
-use crate::formatting::{count, json_line};
+use crate::formatting::{json_line, pluralise};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::StyledText;
-use campaign::{canary, work};
+use campaign::{check_canary, run_shard};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -27,33 +29,33 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 use wavetank::check::{Property, Violation};
-use wavetank::explore::{Counts, ENDING_US, Hunt, Plan as FaultPlan, Report, hunt};
+use wavetank::explore::{ENDING_US, EventCounts, FaultPlan, FuzzConfig, FuzzReport, fuzz_seeds};
 use wavetank::i18n::all;
 use wavetank::raft::{Rule, Rules};
-use wavetank::sim::Options;
+use wavetank::sim::SimOptions;
 use wavetank::timeline::{RUN_US_MAX, SEMANTICS};
 
 #[derive(Args)]
-#[command(after_help = AFTER)]
+#[command(after_help = HELP_NOTES)]
 pub struct FuzzArgs {
     /// Seeds, one run each: 0..1000 is a thousand runs, 7..8 is one
-    #[arg(long, value_name = "A..B", value_parser = seeds, required_unless_present = "budget")]
+    #[arg(long, value_name = "A..B", value_parser = parse_seeds, required_unless_present = "budget")]
     pub seeds: Option<Range<u64>>,
     /// Run only this part of the seeds, to share them among machines: 2/8 is the second of eight parts
-    #[arg(long, value_name = "I/N", value_parser = shard)]
+    #[arg(long, value_name = "I/N", value_parser = parse_shard)]
     pub shard: Option<(u64, u64)>,
     /// Stop after this much real time, such as 55m. Without --seeds, they start at a random one, which is printed
-    #[arg(long, value_name = "TIME", value_parser = deadline, overrides_with = "budget")]
+    #[arg(long, value_name = "TIME", value_parser = parse_deadline, overrides_with = "budget")]
     pub budget: Option<Instant>,
     /// Which faults occur
     #[arg(long, value_enum, default_value = "figure2")]
-    plan: Plan,
+    plan: FaultPlanArg,
     /// How long faults occur in each run, in simulated time
-    #[arg(long, value_name = "TIME", default_value = "1m", value_parser = length)]
+    #[arg(long, value_name = "TIME", default_value = "1m", value_parser = parse_length_us)]
     length: u64,
     /// Whom the faults end for. The cluster then has 20 simulated seconds to recover
     #[arg(long, value_enum, default_value = "drawn")]
-    ending: Ending,
+    ending: FaultEndingArg,
     /// Number of servers, 1 to 9 [default: drawn from the seed]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
     pub servers: Option<u8>,
@@ -76,7 +78,7 @@ pub struct FuzzArgs {
     #[arg(short, long, value_name = "FILE")]
     out: Option<OutputFile>,
     #[command(flatten)]
-    saving: Saving,
+    saving: SaveRecordingArgs,
     /// Write the recording of the first run without a violation to this file
     #[arg(long, value_name = "FILE")]
     keep: Option<OutputFile>,
@@ -91,21 +93,21 @@ pub struct FuzzArgs {
     #[arg(long, value_name = "DIR", conflicts_with_all = ["out", "keep", "json"], value_parser = output_folder())]
     out_dir: Option<PathBuf>,
     /// In a campaign, stop a run after this much real time, and count it as a find
-    #[arg(long, value_name = "TIME", value_parser = wait, default_value = "10m", requires = "out_dir")]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, default_value = "10m", requires = "out_dir")]
     pub run_limit: Duration,
     /// In a campaign, how often the file is written
-    #[arg(long, value_name = "TIME", value_parser = wait, default_value = "1m", requires = "out_dir")]
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, default_value = "1m", requires = "out_dir")]
     pub save_every: Duration,
 }
 
-const AFTER: &str = "\
+const HELP_NOTES: &str = "\
 A seed gives the same run only within one version of wavetank, which the output names. --out keeps the run itself.";
 
 /// Printed beside seeds, which give the same runs only within one version.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Plan {
+enum FaultPlanArg {
     /// Crashes, partitions, lost and duplicated messages: what Figure 2 has to survive
     Figure2,
     /// The same and torn writes and clock drift, with membership changes, transfers, snapshots and reads
@@ -113,7 +115,7 @@ enum Plan {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Ending {
+enum FaultEndingArg {
     /// All servers or a majority, drawn from the seed
     Drawn,
     /// All servers: links, servers and disks work again
@@ -124,50 +126,50 @@ enum Ending {
     Never,
 }
 
-impl Ending {
-    fn of_storms(self) -> wavetank::explore::Ending {
+impl FaultEndingArg {
+    fn to_engine(self) -> wavetank::explore::HealingMode {
         match self {
-            Ending::Drawn => wavetank::explore::Ending::Drawn,
-            Ending::Healed => wavetank::explore::Ending::Healed,
-            Ending::Majority => wavetank::explore::Ending::Majority,
-            Ending::Never => wavetank::explore::Ending::Never,
+            FaultEndingArg::Drawn => wavetank::explore::HealingMode::Drawn,
+            FaultEndingArg::Healed => wavetank::explore::HealingMode::Healed,
+            FaultEndingArg::Majority => wavetank::explore::HealingMode::Majority,
+            FaultEndingArg::Never => wavetank::explore::HealingMode::Never,
         }
     }
 }
 
 impl FuzzArgs {
     /// Returns the fuzzer's configuration for these seeds.
-    pub fn hunt(&self, seeds: Range<u64>) -> Hunt {
-        Hunt {
+    pub fn fuzz_config(&self, seeds: Range<u64>) -> FuzzConfig {
+        FuzzConfig {
             plan: match self.plan {
-                Plan::Figure2 => FaultPlan::Figure2,
-                Plan::All => FaultPlan::All,
+                FaultPlanArg::Figure2 => FaultPlan::Figure2,
+                FaultPlanArg::All => FaultPlan::All,
             },
             servers: self.servers.unwrap_or(0),
             until_us: self.length,
-            ending: self.ending.of_storms(),
+            ending: self.ending.to_engine(),
             off: Rules::without(&self.off),
             all: self.all,
-            stop: interrupt::heeded(),
-            ..Hunt::new(seeds)
+            stop: interrupt::enable_graceful_stop(),
+            ..FuzzConfig::new(seeds)
         }
     }
 
     /// Applies `--paper` to a run's options.
-    pub fn restrict(&self, options: &mut Options) {
+    pub fn restrict(&self, options: &mut SimOptions) {
         if self.paper {
             *options = options.clone().restricted_to_paper();
         }
     }
 
     /// Whether the time of `--budget` has run out.
-    pub fn is_over(&self) -> bool {
+    pub fn is_time_up(&self) -> bool {
         self.budget.is_some_and(|end| Instant::now() >= end)
     }
 
     /// Returns the seeds of this shard. Without `--seeds`, the range starts at a random seed and is
     /// open-ended.
-    fn part(&self) -> Range<u64> {
+    fn own_seeds(&self) -> Range<u64> {
         match &self.seeds {
             Some(seeds) => shard_seeds(seeds, self.shard),
             // `RandomState` is std's source of randomness. Halving the number leaves room for the seeds after
@@ -182,7 +184,7 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
     check_outputs(outputs.clone(), [])?;
 
     // A recording can't be longer than `RUN_US_MAX`, so a longer run could not be replayed.
-    let ending_us = if let Ending::Never = arguments.ending { 0 } else { ENDING_US };
+    let ending_us = if let FaultEndingArg::Never = arguments.ending { 0 } else { ENDING_US };
     if arguments.length + ending_us > RUN_US_MAX {
         return Err(CliError::Message(format!(
             "--length: a run continues for {} s after its faults, and can last at most {} s in all. Use {}s or less, or \
@@ -193,25 +195,30 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
         )));
     }
 
-    let seeds = arguments.part();
+    let seeds = arguments.own_seeds();
     if let Some(folder) = &arguments.out_dir {
-        return work(arguments, folder, seeds);
+        return run_shard(arguments, folder, seeds);
     }
 
-    canary(arguments, seeds.start)?;
-    let mut config = arguments.hunt(seeds);
-    let restrict = |options: &mut Options| arguments.restrict(options);
-    let mut result = hunt(&config, threads(arguments.threads), restrict, watch(&config, arguments.budget));
-    if arguments.seeds.is_none() && arguments.is_over() {
+    check_canary(arguments, seeds.start)?;
+    let mut config = arguments.fuzz_config(seeds);
+    let restrict = |options: &mut SimOptions| arguments.restrict(options);
+    let mut result = fuzz_seeds(
+        &config,
+        thread_count(arguments.threads),
+        restrict,
+        progress_callback(&config, arguments.budget),
+    );
+    if arguments.seeds.is_none() && arguments.is_time_up() {
         // Without `--seeds`, running out of time is the normal end.
         config.seeds.end = config.seeds.start + result.runs;
         result.cancelled = false;
     }
 
     let words = if arguments.json {
-        StyledText::plain(json(&config, arguments, &result))
+        StyledText::plain(format_json(&config, arguments, &result))
     } else {
-        told(&config, arguments, &result)
+        format_text(&config, arguments, &result)
     };
     print_beside(&words, outputs)?;
     for (run, path) in [(&result.first, &arguments.out), (&result.held, &arguments.keep)] {
@@ -221,28 +228,32 @@ pub fn fuzz(arguments: &FuzzArgs) -> CliResult {
     }
 
     Ok(match result {
-        Report { cancelled: true, .. } if interrupt::asked() => CliOutcome::Interrupted,
-        Report { hits: 1.., .. } if !arguments.finds_ok => CliOutcome::Negative,
-        Report { cancelled: true, .. } => CliOutcome::LimitReached,
+        FuzzReport { cancelled: true, .. } if interrupt::is_requested() => CliOutcome::Interrupted,
+        FuzzReport { hits: 1.., .. } if !arguments.finds_ok => CliOutcome::Negative,
+        FuzzReport { cancelled: true, .. } => CliOutcome::LimitReached,
         _ => CliOutcome::Success,
     })
 }
 
 /// Returns a callback that shows progress, and stops the fuzzer at the deadline.
-fn watch(config: &Hunt, until: Option<Instant>) -> impl FnMut(&Report) -> bool + Send + use<> {
+fn progress_callback(
+    config: &FuzzConfig,
+    until: Option<Instant>,
+) -> impl FnMut(&FuzzReport) -> bool + Send + use<> {
     let of = config.seeds.end - config.seeds.start;
     let (mut progress, begun) = (ProgressLine::with_bar(), Instant::now());
     move |report| {
-        progress
-            .show_fraction(|| how_far((report.runs, report.runs, of), begun.elapsed(), report.hits, until));
+        progress.show_fraction(|| {
+            estimate_progress((report.runs, report.runs, of), begun.elapsed(), report.hits, until)
+        });
         until.is_none_or(|until| Instant::now() < until)
     }
 }
 
 /// Returns the command line that repeats the run of one seed.
-fn again(arguments: &FuzzArgs, seed: u64) -> String {
+fn repeat_command(arguments: &FuzzArgs, seed: u64) -> String {
     let mut text = format!("wavetank fuzz --seeds {seed}..{}", seed.saturating_add(1));
-    if let Plan::All = arguments.plan {
+    if let FaultPlanArg::All = arguments.plan {
         text.push_str(" --plan all");
     }
     let length = arguments.length;
@@ -267,7 +278,7 @@ fn again(arguments: &FuzzArgs, seed: u64) -> String {
 }
 
 /// Formats the result as text: the verdict, and then statistics.
-fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> StyledText {
+fn format_text(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> StyledText {
     let mut text = format_verdict(arguments, result);
 
     let seeds = &config.seeds;
@@ -276,15 +287,15 @@ fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> StyledText {
         "\nSeeds {}..{} (wavetank {VERSION}, semantics {SEMANTICS}): {}, {}.",
         seeds.start,
         seeds.end,
-        count(result.runs, "run"),
-        count(result.simulated_us / 60_000_000, "simulated minute")
+        pluralise(result.runs, "run"),
+        pluralise(result.simulated_us / 60_000_000, "simulated minute")
     );
     if result.cancelled {
         let _ = writeln!(
             text,
             "{}, with {} left.",
-            if interrupt::asked() { "Stopped by Ctrl-C" } else { "The time was up" },
-            count(seeds.end - seeds.start - result.runs, "seed")
+            if interrupt::is_requested() { "Stopped by Ctrl-C" } else { "The time was up" },
+            pluralise(seeds.end - seeds.start - result.runs, "seed")
         );
     }
     for (what, times) in result.counts.iter().filter(|(_, times)| *times > 0) {
@@ -301,7 +312,7 @@ fn told(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> StyledText {
 }
 
 /// Describes the first violation and how to repeat it, or says that there was none.
-fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
+fn format_verdict(arguments: &FuzzArgs, result: &FuzzReport) -> StyledText {
     let Some(hit) = &result.first else {
         if result.runs == 0 {
             return StyledText::verdict(CliOutcome::LimitReached, "No run was finished.\n");
@@ -310,15 +321,15 @@ fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
     };
 
     let mut text = StyledText::default();
-    for (violation, events) in witness(&hit.recording) {
-        text.push_verdict(CliOutcome::Negative, &broken(&violation, &events));
+    for (violation, events) in collect_violations(&hit.recording) {
+        text.push_verdict(CliOutcome::Negative, &format_violation(&violation, &events));
     }
     if arguments.all {
         let first = result.violations.iter().map(|(property, runs)| format!("{property} in {runs}"));
         let _ = writeln!(text, "Runs with a violation: {}. Violated first: {}.", result.hits, all(first));
     }
     let _ = writeln!(text, "Seed {} (wavetank {VERSION}) gives the run above.", hit.seed);
-    let _ = writeln!(text, "To repeat it: {}", again(arguments, hit.seed));
+    let _ = writeln!(text, "To repeat it: {}", repeat_command(arguments, hit.seed));
     text.push_str("Another version may make another run of this seed. --out FILE keeps the run itself.\n");
     text
 }
@@ -326,7 +337,7 @@ fn format_verdict(arguments: &FuzzArgs, result: &Report) -> StyledText {
 /// The output of `fuzz --json`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Line<'a> {
+struct FuzzResultJson<'a> {
     format: &'static str,
     version: u32,
     /// The program's version, within which the seeds give these runs.
@@ -335,31 +346,31 @@ struct Line<'a> {
     seeds: [String; 2],
     plan: FaultPlan,
     length_us: u64,
-    ending: wavetank::explore::Ending,
+    ending: wavetank::explore::HealingMode,
     servers: Option<u8>,
     off: Rules,
     paper: bool,
     runs: u64,
     simulated_us: u64,
-    counts: &'a Counts,
+    counts: &'a EventCounts,
     hits: u64,
     /// Whether Ctrl-C or `--budget` stopped the fuzzer before the last seed.
     interrupted: bool,
     violations: &'a BTreeMap<Property, u64>,
     /// The first seed whose run violated no property.
     held: Option<String>,
-    first: Option<First<'a>>,
+    first: Option<FirstViolationJson<'a>>,
 }
 
 #[derive(Serialize)]
-struct First<'a> {
+struct FirstViolationJson<'a> {
     seed: String,
     violation: Option<&'a Violation>,
     again: String,
 }
 
-fn json(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
-    let line = Line {
+fn format_json(config: &FuzzConfig, arguments: &FuzzArgs, result: &FuzzReport) -> String {
+    let line = FuzzResultJson {
         format: "wavetank-fuzz",
         version: 1,
         wavetank: VERSION,
@@ -378,10 +389,10 @@ fn json(config: &Hunt, arguments: &FuzzArgs, result: &Report) -> String {
         interrupted: result.cancelled,
         violations: &result.violations,
         held: result.held.as_ref().map(|run| run.seed.to_string()),
-        first: result.first.as_ref().map(|hit| First {
+        first: result.first.as_ref().map(|hit| FirstViolationJson {
             seed: hit.seed.to_string(),
             violation: hit.violation.as_ref(),
-            again: again(arguments, hit.seed),
+            again: repeat_command(arguments, hit.seed),
         }),
     };
     json_line(&line)

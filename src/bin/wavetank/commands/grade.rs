@@ -1,19 +1,21 @@
 //! `wavetank grade`: grades the files that students have handed in for a lesson.
 
-use crate::builtin_lessons::lesson_text;
+use crate::builtin_lessons::read_lesson;
 use crate::exit::{CliError, CliOutcome, CliResult, file_error, read_error};
 use crate::input_file::InputFile;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
-use crate::terminal::{StyledText, complain};
+use crate::terminal::{StyledText, print_diagnostic};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::path::{Path, PathBuf};
-use wavetank::grading::{ARCHIVE_MAX, Class, ClassFile, FILES_MAX, Report, ReportFormat, workbook};
+use wavetank::grading::{
+    ARCHIVE_MAX, ClassFile, ClassGrades, FILES_MAX, GradeReport, GradeReportFormat, workbook,
+};
 use wavetank::i18n::say;
 
 #[derive(Args)]
-#[command(after_help = AFTER)]
+#[command(after_help = HELP_NOTES)]
 pub struct GradeArgs {
     /// Files that learners have saved, or folders or zip archives of them, as Moodle and Canvas give them
     #[arg(value_name = "FILE", required = true)]
@@ -46,7 +48,7 @@ enum GradeFormatArg {
     Moodle,
 }
 
-impl From<GradeFormatArg> for ReportFormat {
+impl From<GradeFormatArg> for GradeReportFormat {
     fn from(format: GradeFormatArg) -> Self {
         match format {
             GradeFormatArg::Table => Self::Table,
@@ -58,7 +60,7 @@ impl From<GradeFormatArg> for ReportFormat {
     }
 }
 
-const AFTER: &str = "\
+const HELP_NOTES: &str = "\
 Right answers and reached goals are not read from the files: each run is replayed. Answers to predictions can't be \
 checked in this way; a file that was edited since it was saved is reported.";
 
@@ -66,7 +68,7 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     let lesson = &arguments.assignment;
     // The absolute path distinguishes lessons of the same name. A built-in lesson has no path.
     let file = std::path::absolute(&**lesson).ok().filter(|file| file.is_file());
-    let class = Class::new(&file.as_deref().unwrap_or(lesson).to_string_lossy(), &lesson_text(lesson)?);
+    let class = ClassGrades::new(&file.as_deref().unwrap_or(lesson).to_string_lossy(), &read_lesson(lesson)?);
     let mut class = class.map_err(|why| file_error(lesson, why))?;
     if let Some(address) = arguments.address.clone().or_else(|| address_in_course(&file?)) {
         class.set_address(&address);
@@ -83,8 +85,8 @@ pub fn grade(arguments: &GradeArgs) -> CliResult {
     class.add_files(&files, &read, &|_| ()).map_err(|why| CliError::Message(why.into()))?;
 
     let name = lesson.file_stem().unwrap_or_default().to_string_lossy();
-    let Report { text, warnings, is_complete, .. } = class.report(arguments.format.into(), &name);
-    warnings.iter().for_each(|warning| complain(warning));
+    let GradeReport { text, warnings, is_complete, .. } = class.report(arguments.format.into(), &name);
+    warnings.iter().for_each(|warning| print_diagnostic(warning));
     let no_files =
         || CliError::Message("no .json file is there. Name the folder with the learners' files.".into());
     let text = text.ok_or_else(no_files)?;
@@ -109,7 +111,7 @@ fn list_files(arguments: &[InputFile]) -> Result<Vec<(InputFile, ClassFile)>, Cl
     let mut files = Vec::new();
     for argument in arguments {
         let mut paths = Vec::new();
-        walk(argument, &mut paths)?;
+        collect_paths(argument, &mut paths)?;
         for path in paths {
             let file = ClassFile {
                 argument: with_slashes(argument),
@@ -132,7 +134,7 @@ fn with_slashes(path: &Path) -> String {
     path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
 }
 
-fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
+fn collect_paths(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
     if !path.is_dir() {
         files.push(path.into());
         return Ok(());
@@ -143,7 +145,11 @@ fn walk(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
             return Err(file_error(path, say!("grade-too-many", most = FILES_MAX)));
         }
         // A link to a folder may lead in a circle. It gets a row, as any file that can't be read.
-        if below.is_symlink() || below.ends_with(".git") { files.push(below) } else { walk(&below, files)? }
+        if below.is_symlink() || below.ends_with(".git") {
+            files.push(below)
+        } else {
+            collect_paths(&below, files)?
+        }
     }
     Ok(())
 }

@@ -1,27 +1,27 @@
 //! `wavetank lesson`: checks, lists and exports lessons, and finds the fewest moves that solve a challenge.
 
-use crate::arguments::search_limits::{Limits, end, look};
-use crate::builtin_lessons::{lesson_text, lessons};
-use crate::commands::search::tell;
+use crate::arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
+use crate::builtin_lessons::{list_lessons, read_lesson};
+use crate::commands::search::replay_and_describe;
 use crate::exit::{CliOutcome, CliResult, file_error};
 use crate::formatting::format_table;
 use crate::input_file::InputFile;
-use crate::terminal::{StyledText, report};
+use crate::terminal::{StyledText, print_report};
 use clap::{Args, Subcommand};
 use std::fmt::Write as _;
 use wavetank::learn::lesson::{
-    Flaw, Lesson, Script, judge_presented, parse, parse_presented, shorten, without_solutions,
+    Lesson, LessonError, LessonScript, judge_presented, parse, parse_presented, shorten, without_solutions,
 };
 use wavetank::timeline::Run;
 
 #[derive(Args)]
 pub struct LessonArgs {
     #[command(subcommand)]
-    what: What,
+    what: LessonSubcommand,
 }
 
 #[derive(Subcommand)]
-enum What {
+enum LessonSubcommand {
     /// Play lessons in the simulator: do solutions reach the goals, and do predictions come true?
     Check {
         /// Lesson files (`wavetank help lessons` describes them), or names of built-in lessons
@@ -37,7 +37,7 @@ enum What {
         #[arg(value_name = "FILE")]
         file: InputFile,
         #[command(flatten)]
-        limits: Limits,
+        limits: SearchLimitArgs,
     },
     /// List the built-in lessons
     List,
@@ -54,46 +54,46 @@ enum What {
 
 pub fn lesson(arguments: &LessonArgs) -> CliResult {
     match &arguments.what {
-        What::Check { files, states } => check(files, *states),
-        What::Par { file, limits } => par(file, limits),
-        What::List => {
-            let rows = lessons().into_iter().map(|(name, title)| [name, title]);
-            report(&format_table(rows, [])).map(|()| CliOutcome::Success)
+        LessonSubcommand::Check { files, states } => check(files, *states),
+        LessonSubcommand::Par { file, limits } => print_fewest_moves(file, limits),
+        LessonSubcommand::List => {
+            let rows = list_lessons().into_iter().map(|(name, title)| [name, title]);
+            print_report(&format_table(rows, [])).map(|()| CliOutcome::Success)
         }
-        What::Export { file, no_solutions } => export(file, *no_solutions),
+        LessonSubcommand::Export { file, no_solutions } => export(file, *no_solutions),
     }
 }
 
 fn export(file: &InputFile, no_solutions: bool) -> CliResult {
-    let mut text = lesson_text(file)?;
+    let mut text = read_lesson(file)?;
     if no_solutions {
         text = without_solutions(&text).map_err(|flaws| file_error(file, &flaws[0]))?;
     }
-    report(&text).map(|()| CliOutcome::Success)
+    print_report(&text).map(|()| CliOutcome::Success)
 }
 
-fn par(file: &InputFile, limits: &Limits) -> CliResult {
-    let text = lesson_text(file)?;
+fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
+    let text = read_lesson(file)?;
     let lesson = parse(&text).map_err(|flaws| file_error(file, flaws[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
-        return shortest_known(file, &text, &lesson);
+        return print_shortest_known(file, &text, &lesson);
     }
 
-    let (start, quest) = lesson.quest().map_err(|flaw| file_error(file, flaw.to_string()))?;
-    let found = look(&limits.apply(quest));
+    let (start, quest) = lesson.solution_search().map_err(|flaw| file_error(file, flaw.to_string()))?;
+    let found = search_with_progress(&limits.apply(quest));
     let Some(steps) = &found.run else {
-        report("Not found within these limits.\n")?;
-        return Ok(end(found.ended));
+        print_report("Not found within these limits.\n")?;
+        return Ok(search_outcome(found.ended));
     };
 
     let mut output = format!("par: {}\n", steps.len());
-    tell(start, &[], limits.grain(), steps, &mut output)?;
-    report(&output)?;
+    replay_and_describe(start, &[], limits.grain(), steps, &mut output)?;
+    print_report(&output)?;
     Ok(CliOutcome::Success)
 }
 
 /// Shortens the lesson's own solutions, and prints the best one.
-fn shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
+fn print_shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
     let step = lesson.first_task();
     let task = lesson.task(step).map_err(|flaw| file_error(file, flaw.to_string()))?;
     let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
@@ -104,7 +104,7 @@ fn shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
 
     let commands: Vec<&str> =
         script.moves.iter().filter_map(|(line, _)| text.lines().nth(line - 1)).collect();
-    report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
+    print_report(&format!("par: {par}\n{}\n", commands.join("\n")))?;
     Ok(CliOutcome::Success)
 }
 
@@ -112,16 +112,16 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
     let mut output = StyledText::default();
     let mut good = true;
     for path in files {
-        let text = lesson_text(path)?;
-        let flaws = flaws(&text);
+        let text = read_lesson(path)?;
+        let flaws = find_errors(&text);
         good &= flaws.is_empty();
 
         let name = path.display();
-        for Flaw { line, what } in &flaws {
+        for LessonError { line, what } in &flaws {
             output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
         }
         if states && let Ok(lesson) = parse(&text) {
-            output.push_str(&told(&lesson));
+            output.push_str(&describe_states(&lesson));
         }
         if flaws.is_empty() {
             output.push_verdict(CliOutcome::Success, &format!("{name}: good\n"));
@@ -133,12 +133,12 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
 }
 
 /// Returns a lesson's syntax errors, or else the errors found by playing it.
-fn flaws(text: &str) -> Vec<Flaw> {
+fn find_errors(text: &str) -> Vec<LessonError> {
     parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown))
 }
 
 /// Lists the cluster's state at each step of a lesson, for `--states`.
-fn told(lesson: &Lesson) -> String {
+fn describe_states(lesson: &Lesson) -> String {
     let mut words = String::new();
     for (number, step) in lesson.steps.iter().enumerate() {
         // A step that can't be opened is reported among the lesson's errors.
@@ -149,11 +149,12 @@ fn told(lesson: &Lesson) -> String {
         };
         tell("opens", &run);
         if step.question.as_ref().is_some_and(|question| question.then.is_some()) {
-            let _ = step.happen(&mut run);
+            let _ = step.play_predicted_event(&mut run);
             tell("predicted", &run);
         }
 
-        let ways = |name, ways: &[Script]| ways.iter().map(|way| (name, way.clone())).collect::<Vec<_>>();
+        let ways =
+            |name, ways: &[LessonScript]| ways.iter().map(|way| (name, way.clone())).collect::<Vec<_>>();
         for (name, way) in [ways("solution", &step.solutions), ways("wrong way", &step.wrong_ways)].concat() {
             let mut run = run.clone();
             let _ = way.perform(&mut run);

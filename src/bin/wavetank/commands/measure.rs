@@ -2,7 +2,7 @@
 
 mod time_units;
 
-use crate::arguments::values::threads;
+use crate::arguments::value_parsers::thread_count;
 use crate::exit::{CliError, CliOutcome, CliResult};
 use crate::formatting::{format_table, json_line};
 use crate::interrupt;
@@ -13,7 +13,9 @@ use crate::terminal::StyledText;
 use clap::Args;
 use serde::Serialize;
 use serde_json::Number;
-use wavetank::explore::measure::{Curve, Distribution, Experiment, Results, Statistic, preset_names};
+use wavetank::explore::measure::{
+    Experiment, ExperimentResults, RankStatistic, SettingCurve, TrialDistribution, preset_names,
+};
 
 #[derive(Args)]
 #[command(after_help = list_presets())]
@@ -80,16 +82,17 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
     let json_output = arguments.json.then(|| OutputFile::new("-"));
     check_outputs(arguments.outputs().chain(&json_output), [])?;
 
-    interrupt::heeded();
+    interrupt::enable_graceful_stop();
     let mut progress = ProgressLine::new();
-    let results = Results::new(experiment).complete(threads(arguments.threads), |results| {
+    let results = ExperimentResults::new(experiment).complete(thread_count(arguments.threads), |results| {
         let (done, all) = results.progress();
         progress.show(|| format!("{done} of {all} runs"));
-        !interrupt::asked()
+        !interrupt::is_requested()
     });
     drop(progress);
 
-    let distributions: Vec<Distribution> = results.curves().iter().map(Curve::distribution).collect();
+    let distributions: Vec<TrialDistribution> =
+        results.curves().iter().map(SettingCurve::distribution).collect();
     let words = match arguments.json {
         true => json_line(&summarise(&results, &distributions)),
         false => tabulate(&results, &distributions),
@@ -105,22 +108,22 @@ pub fn measure(arguments: &MeasureArgs) -> CliResult {
 }
 
 /// Returns the worst trial of all settings as a JSON document that the page opens.
-fn record_worst(results: &Results, distributions: &[Distribution]) -> Option<String> {
+fn record_worst(results: &ExperimentResults, distributions: &[TrialDistribution]) -> Option<String> {
     let begun = distributions.iter().enumerate().filter(|(_, it)| it.count() > 0);
-    let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(Statistic::Worst))?;
-    let rank = distribution.rank(Statistic::Worst);
+    let (curve, distribution) = begun.max_by_key(|(_, it)| it.badness(RankStatistic::Worst))?;
+    let rank = distribution.rank(RankStatistic::Worst);
     let run = results.replay(curve, distribution.get(rank)?.trial)?;
     Some(run.to_document(&results.describe(curve, distribution, rank)?.to_string()).to_json() + "\n")
 }
 
-fn tabulate(results: &Results, distributions: &[Distribution]) -> String {
+fn tabulate(results: &ExperimentResults, distributions: &[TrialDistribution]) -> String {
     let (experiment, metric) = (results.experiment(), results.experiment().metric());
     let head = ["setting", "mean", "median", "99%", "worst", "its seed", "unfinished"].map(String::from);
-    let row = |(curve, it): (&Curve, &Distribution)| {
-        let worst = it.get(it.rank(Statistic::Worst))?;
+    let row = |(curve, it): (&SettingCurve, &TrialDistribution)| {
+        let worst = it.get(it.rank(RankStatistic::Worst))?;
         let mean = it.mean().map_or("unknown".into(), |mean| metric.rounded(mean).into());
         let [median, p99] =
-            [Statistic::Median, Statistic::P99].map(|of| metric.describe(it.value(of)).into());
+            [RankStatistic::Median, RankStatistic::P99].map(|of| metric.describe(it.value(of)).into());
         let (seed, unfinished) = (experiment.seed(worst.trial).to_string(), it.unfinished().to_string());
         Some([curve.name(), mean, median, p99, metric.describe(worst.value).into(), seed, unfinished])
     };
@@ -167,19 +170,21 @@ struct SettingSummary {
     worst_seed: Option<String>,
 }
 
-fn summarise(results: &Results, distributions: &[Distribution]) -> MeasureSummary {
+fn summarise(results: &ExperimentResults, distributions: &[TrialDistribution]) -> MeasureSummary {
     let (experiment, metric) = (results.experiment(), results.experiment().metric());
     let number = |value: Option<u32>| metric.exact(value?).parse().ok();
-    let setting = |(curve, it): (&Curve, &Distribution)| SettingSummary {
+    let setting = |(curve, it): (&SettingCurve, &TrialDistribution)| SettingSummary {
         setting: curve.name(),
         trials: it.count(),
         unfinished: it.unfinished(),
         mean: number(it.mean()),
-        best: number(it.value(Statistic::Best)),
-        median: number(it.value(Statistic::Median)),
-        p99: number(it.value(Statistic::P99)),
-        worst: number(it.value(Statistic::Worst)),
-        worst_seed: it.get(it.rank(Statistic::Worst)).map(|worst| experiment.seed(worst.trial).to_string()),
+        best: number(it.value(RankStatistic::Best)),
+        median: number(it.value(RankStatistic::Median)),
+        p99: number(it.value(RankStatistic::P99)),
+        worst: number(it.value(RankStatistic::Worst)),
+        worst_seed: it
+            .get(it.rank(RankStatistic::Worst))
+            .map(|worst| experiment.seed(worst.trial).to_string()),
     };
     MeasureSummary {
         format: "wavetank-measure",

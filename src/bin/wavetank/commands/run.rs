@@ -1,24 +1,24 @@
 //! `wavetank run`: replays a recording, and reports leaders, commits and violations.
 
-use crate::arguments::recording::{Source, describe_recording_error};
+use crate::arguments::recording::{ReplayArgs, describe_recording_error};
 use crate::exit::{CliOutcome, CliResult, file_error, write_error};
-use crate::formatting::{count, json_line};
+use crate::formatting::{json_line, pluralise};
 use crate::interrupt;
 use crate::output_file::{OutputFile, print_beside};
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::terminal::StyledText;
-use crate::unreachable_state::against_start;
+use crate::unreachable_state::explain_unreachable_start;
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io;
 use wavetank::check::Violation;
-use wavetank::explain::{Scene, sentence};
-use wavetank::export::trace::Trace;
-use wavetank::export::{Listener, Moment, TellError, Told, tell};
-use wavetank::i18n::{Arg, all};
+use wavetank::explain::{TraceContext, sentence};
+use wavetank::export::trace::TraceExporter;
+use wavetank::export::{EventReplayError, ReplayListener, ReplaySummary, ReplayedEvent, replay_into};
+use wavetank::i18n::{TextArgument, all};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Event, World};
 use wavetank::timeline::Recording;
@@ -26,7 +26,7 @@ use wavetank::timeline::Recording;
 #[derive(Args)]
 pub struct RunArgs {
     #[command(flatten)]
-    source: Source,
+    source: ReplayArgs,
     /// Write the trace to this file, one line of JSON per event
     #[arg(long, value_name = "FILE")]
     trace: Option<OutputFile>,
@@ -43,41 +43,42 @@ const TERMS_MAX: usize = 12;
 
 pub fn run(arguments: &RunArgs) -> CliResult {
     let file = &arguments.source.file;
-    let recording = arguments.source.recording()?;
+    let recording = arguments.source.read_recording()?;
     check_outputs(&arguments.trace, [file])?;
     let mut sink = arguments.trace.as_ref().map(OutputFile::create).transpose()?;
 
-    let witness = Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
-    let mut listeners = (sink.as_mut().map(Trace::new), witness);
-    let told = tell(&recording, &mut listeners);
-    let Witness { seen, .. } = listeners.1;
+    let witness =
+        ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+    let mut listeners = (sink.as_mut().map(TraceExporter::new), witness);
+    let told = replay_into(&recording, &mut listeners);
+    let ViolationCollector { seen, .. } = listeners.1;
     let told = told.map_err(|why| match (why, &sink) {
-        (TellError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
-        (TellError::Listener(why), Some(sink)) => sink.trouble(&why),
-        (TellError::Listener(why), None) => write_error(file, &why),
+        (EventReplayError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
+        (EventReplayError::Listener(why), Some(sink)) => sink.write_error(&why),
+        (EventReplayError::Listener(why), None) => write_error(file, &why),
     })?;
     if let Some(sink) = sink {
         sink.finish()?;
     }
 
     let words = if arguments.json {
-        StyledText::plain(json(&told))
+        StyledText::plain(format_json(&told))
     } else {
-        summary(&recording, &told, &seen, arguments.digest)
+        format_text(&recording, &told, &seen, arguments.digest)
     };
     print_beside(&words, &arguments.trace)?;
     Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 /// Describes the events behind each violation during a replay, while they are still in the trace.
-struct Witness {
+struct ViolationCollector {
     end_us: u64,
     /// For each violation, one sentence for each event that caused it.
     seen: Vec<Vec<String>>,
     progress: ProgressLine,
 }
 
-impl Listener for Witness {
+impl ReplayListener for ViolationCollector {
     fn remembers(&self) -> usize {
         2000
     }
@@ -86,33 +87,33 @@ impl Listener for Witness {
         Ok(())
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         while self.seen.len() < moment.checker.violations().len() {
             let violation = &moment.checker.violations()[self.seen.len()];
-            self.seen.push(made_so_by(violation, moment));
+            self.seen.push(describe_causes(violation, moment));
         }
         let (now, end) = (moment.event.at_us, self.end_us);
-        self.progress.show(|| format!("{} of {}", Arg::Time(now), Arg::Time(end)));
-        interrupt::go_on()
+        self.progress.show(|| format!("{} of {}", TextArgument::Time(now), TextArgument::Time(end)));
+        interrupt::check()
     }
 }
 
 /// Describes the events that caused a violation, oldest first. Events that have left the trace are skipped.
-fn made_so_by(violation: &Violation, moment: Moment) -> Vec<String> {
-    let scene = Scene { servers: moment.world.servers().len() as u8, trace: moment.trace };
+fn describe_causes(violation: &Violation, moment: ReplayedEvent) -> Vec<String> {
+    let scene = TraceContext { servers: moment.world.servers().len() as u8, trace: moment.trace };
     let events = violation.events.iter().filter_map(|&id| scene.event(id));
     let line = |event: &Event| {
-        format!("event {} at {}: {}", event.id.0, Arg::Moment(event.at_us), sentence(event, scene))
+        format!("event {} at {}: {}", event.id.0, TextArgument::Moment(event.at_us), sentence(event, scene))
     };
     events.map(line).collect()
 }
 
 /// Replays a recording, and returns each violation with descriptions of the events that caused it.
-pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
+pub fn collect_violations(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
     let mut witness =
-        Witness { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
+        ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
-    let told = tell(recording, &mut witness);
+    let told = replay_into(recording, &mut witness);
     let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());
     violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
 }
@@ -120,15 +121,15 @@ pub fn witness(recording: &Recording) -> Vec<(Violation, Vec<String>)> {
 /// A violation in JSON output.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Broken {
+pub struct ViolationJson {
     property: String,
     at_us: u64,
     event: u64,
     sentence: String,
 }
 
-pub fn violations<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<Broken> {
-    let broken = |violation: &Violation| Broken {
+pub fn violations_to_json<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<ViolationJson> {
+    let broken = |violation: &Violation| ViolationJson {
         property: violation.property.word(),
         at_us: violation.at_us,
         event: violation.event.0,
@@ -138,10 +139,10 @@ pub fn violations<'a>(all: impl IntoIterator<Item = &'a Violation>) -> Vec<Broke
 }
 
 /// Formats the output of `run --json`.
-fn json(Told { world, checker, digest, .. }: &Told) -> String {
+fn format_json(ReplaySummary { world, checker, digest, .. }: &ReplaySummary) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
-    struct Line {
+    struct RunResultJson {
         format: &'static str,
         version: u32,
         events: u64,
@@ -149,9 +150,9 @@ fn json(Told { world, checker, digest, .. }: &Told) -> String {
         digest: String,
         leaders: BTreeMap<u64, String>,
         committed: u64,
-        violations: Vec<Broken>,
+        violations: Vec<ViolationJson>,
     }
-    json_line(&Line {
+    json_line(&RunResultJson {
         format: "wavetank-run",
         version: 1,
         events: world.events(),
@@ -159,26 +160,32 @@ fn json(Told { world, checker, digest, .. }: &Told) -> String {
         digest: digest.to_string(),
         leaders: checker.leaders().map(|(term, leader)| (term.0, leader.to_string())).collect(),
         committed: checker.committed().0,
-        violations: violations(checker.violations()),
+        violations: violations_to_json(checker.violations()),
     })
 }
 
 /// Formats the result of a replay as text.
-fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: bool) -> StyledText {
-    let Told { world, checker, .. } = told;
+fn format_text(
+    recording: &Recording,
+    told: &ReplaySummary,
+    seen: &[Vec<String>],
+    digest: bool,
+) -> StyledText {
+    let ReplaySummary { world, checker, .. } = told;
     let mut text = StyledText::default();
     let servers = world.setup().servers;
     let seed = world.setup().seed;
     let _ = writeln!(
         text,
         "{}, seed {seed}. {}.",
-        count(servers.into(), "server"),
+        pluralise(servers.into(), "server"),
         rules_off(recording.setup.rules_off)
     );
-    if let Some(against) = against_start(&recording.start) {
+    if let Some(against) = explain_unreachable_start(&recording.start) {
         let _ = writeln!(text, "Initial state: {against}");
     }
-    let _ = writeln!(text, "{} in {}.", count(world.events(), "event"), Arg::Time(world.now_us()));
+    let _ =
+        writeln!(text, "{} in {}.", pluralise(world.events(), "event"), TextArgument::Time(world.now_us()));
 
     let leaders: Vec<String> =
         checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
@@ -212,7 +219,7 @@ fn summary(recording: &Recording, told: &Told, seen: &[Vec<String>], digest: boo
     for (number, violation) in checker.violations().iter().enumerate() {
         text.push_verdict(
             CliOutcome::Negative,
-            &broken(violation, seen.get(number).map_or(&[], Vec::as_slice)),
+            &format_violation(violation, seen.get(number).map_or(&[], Vec::as_slice)),
         );
     }
     text
@@ -226,10 +233,13 @@ fn rules_off(rules: Rules) -> String {
 }
 
 /// Formats a violation, with the values and events that caused it.
-pub fn broken(violation: &Violation, events: &[String]) -> String {
+pub fn format_violation(violation: &Violation, events: &[String]) -> String {
     let Violation { property, at_us, values, sentence, .. } = violation;
-    let mut text =
-        format!("{property} was violated at {}, in event {}:\n", Arg::Moment(*at_us), violation.event.0);
+    let mut text = format!(
+        "{property} was violated at {}, in event {}:\n",
+        TextArgument::Moment(*at_us),
+        violation.event.0
+    );
     let _ = writeln!(text, "  {sentence}");
     for value in values {
         let _ = writeln!(text, "  - {}: {}", value.label, value.text);

@@ -1,24 +1,30 @@
 //! `wavetank search`: finds the shortest run that reaches a goal.
 
-use crate::arguments::recording::{Saving, describe_recording_error, recording};
-use crate::arguments::search_limits::{HIGHEST, Limits, bounds, end, explored, flags, look, name, size};
-use crate::commands::run::{Broken, violations};
+use crate::arguments::recording::{SaveRecordingArgs, describe_recording_error, read_recording};
+use crate::arguments::search_limits::{
+    SearchLimitArgs, TERM_AND_LOG_MAX, describe_bounds, describe_explored, format_size, search_outcome,
+    search_with_progress, stop_reason_name, suggest_flags,
+};
+use crate::commands::run::{ViolationJson, violations_to_json};
 use crate::exit::{CliError, CliResult, file_error};
-use crate::formatting::{count, json_line};
+use crate::formatting::{json_line, pluralise};
 use crate::input_file::{InputFile, read_state};
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::terminal::StyledText;
-use crate::unreachable_state::warn;
+use crate::unreachable_state::warn_if_unreachable;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
 use wavetank::check::goal::Goal;
-use wavetank::explain::{Kind, Scene, sentence};
-use wavetank::explore::{Bounds, Ended, Found, Gesture, Grain, Model, Search, arrive, at_rest, fresh};
+use wavetank::explain::{EventCategory, TraceContext, sentence};
+use wavetank::explore::{
+    Granularity, ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, StopReason, bring_to_rest,
+    new_manual_run, replay_to_state,
+};
 use wavetank::sim::Setup;
-use wavetank::sim::notation::Shorthand;
-use wavetank::timeline::{Recording, Run, Start};
+use wavetank::sim::notation::ServerShorthand;
+use wavetank::timeline::{Recording, Run, StartState};
 
 #[derive(Args)]
 pub struct SearchArgs {
@@ -35,12 +41,12 @@ pub struct SearchArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["servers", "off"])]
     from: Option<InputFile>,
     #[command(flatten)]
-    limits: Limits,
+    limits: SearchLimitArgs,
     /// Write the run to this file, as a recording
     #[arg(short, long, value_name = "FILE")]
     out: Option<OutputFile>,
     #[command(flatten)]
-    saving: Saving,
+    saving: SaveRecordingArgs,
     /// Print the result as one line of JSON
     #[arg(long)]
     json: bool,
@@ -48,64 +54,66 @@ pub struct SearchArgs {
 
 pub fn search_for(arguments: &SearchArgs) -> CliResult {
     check_outputs(&arguments.out, &arguments.from)?;
-    let start = start(arguments)?;
-    let within = within(arguments, &start)?;
-    let found = look(&within);
+    let start = load_start(arguments)?;
+    let within = configure_search(arguments, &start)?;
+    let found = search_with_progress(&within);
     let (words, run) = match &found.run {
-        None => (not_found(&within, &found), None),
+        None => (describe_not_found(&within, &found), None),
         Some(steps) => {
             let mut text = match steps.len() {
                 0 => "The goal holds at the start.\n".into(),
-                steps => format!("Found in {} ({}).\n", count(steps as u64, "step"), explored(&found)),
+                steps => {
+                    format!("Found in {} ({}).\n", pluralise(steps as u64, "step"), describe_explored(&found))
+                }
             };
-            let run = tell(start, &[], within.grain, steps, &mut text)?;
+            let run = replay_and_describe(start, &[], within.grain, steps, &mut text)?;
             (text, Some(run))
         }
     };
 
     let recording = run.as_ref().map(Run::recording);
-    let line = Line {
+    let line = SearchResultJson {
         format: "wavetank-search",
         version: 1,
         found: run.is_some(),
-        ended: name(found.ended),
+        ended: stop_reason_name(found.ended),
         states: found.progress.states,
         steps: found.run.iter().flatten().map(ToString::to_string).collect(),
-        violations: run.as_ref().map_or_else(Vec::new, |run| violations(run.violations())),
+        violations: run.as_ref().map_or_else(Vec::new, |run| violations_to_json(run.violations())),
         recording: recording.as_ref(),
     };
     let words = if arguments.json {
         StyledText::plain(json_line(&line))
     } else {
-        StyledText::verdict(end(found.ended), &words)
+        StyledText::verdict(search_outcome(found.ended), &words)
     };
     let out = if run.is_some() { arguments.out.as_ref() } else { None };
-    arguments.saving.deliver(&words, recording.as_ref(), out)?;
-    Ok(end(found.ended))
+    arguments.saving.print_and_save(&words, recording.as_ref(), out)?;
+    Ok(search_outcome(found.ended))
 }
 
 /// The output of `search --json`.
 #[derive(Serialize)]
-struct Line<'a> {
+struct SearchResultJson<'a> {
     format: &'static str,
     version: u32,
     found: bool,
     ended: &'static str,
     states: u64,
     steps: Vec<String>,
-    violations: Vec<Broken>,
+    violations: Vec<ViolationJson>,
     recording: Option<&'a Recording>,
 }
 
 /// Returns the run that the search starts from: that of `--from` or `--state`, or a fresh cluster.
-fn start(arguments: &SearchArgs) -> Result<Run, CliError> {
+fn load_start(arguments: &SearchArgs) -> Result<Run, CliError> {
     let off = arguments.limits.rules();
     match (&arguments.from, &arguments.state) {
         (Some(path), _) => {
-            let run = Run::replay(&recording(path)?)
+            let run = Run::replay(&read_recording(path)?)
                 .map_err(|why| file_error(path, describe_recording_error(&why)))?;
-            warn(&path.display().to_string(), run.start());
-            at_rest(&run).map_err(|why| file_error(path, why))
+            warn_if_unreachable(&path.display().to_string(), run.start());
+            bring_to_rest(&run).map_err(|why| file_error(path, why))
         }
         (None, Some(state)) => {
             if state == "-" {
@@ -113,67 +121,66 @@ fn start(arguments: &SearchArgs) -> Result<Run, CliError> {
             }
             let state = &read_state(state)?;
             let setup = Setup { rules_off: off, ..Setup::new(1, 1) };
-            let run = Run::from_start(&setup, Start::State(wavetank::sim::notation::start_text(state)));
+            let run = Run::from_start(&setup, StartState::State(wavetank::sim::notation::start_text(state)));
             let run =
                 run.map_err(|why| CliError::Message(format!("--state: {}", describe_recording_error(&why))))?;
-            warn("--state", run.start());
-            at_rest(&run).map_err(CliError::Message)
+            warn_if_unreachable("--state", run.start());
+            bring_to_rest(&run).map_err(CliError::Message)
         }
-        (None, None) => {
-            fresh(arguments.servers, off).map_err(|why| CliError::Message(describe_recording_error(&why)))
-        }
+        (None, None) => new_manual_run(arguments.servers, off)
+            .map_err(|why| CliError::Message(describe_recording_error(&why))),
     }
 }
 
 /// Builds the search's configuration from the arguments and the start state.
-fn within(arguments: &SearchArgs, start: &Run) -> Result<Search, CliError> {
+fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig, CliError> {
     let grain = arguments.limits.grain();
     let servers = start.world().servers();
     let leaders = start.checker().leaders().map(|(term, _)| term.0);
     let term = servers.iter().map(|server| server.node.term().0).chain(leaders).max().unwrap_or(0);
     let log = servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
-    if term.max(log) > HIGHEST - 2 {
+    if term.max(log) > TERM_AND_LOG_MAX - 2 {
         return Err(CliError::Message(format!(
             "the start has term {term} and logs of {log} entries; a search can handle at most {}. Start earlier.",
-            HIGHEST - 2
+            TERM_AND_LOG_MAX - 2
         )));
     }
 
     // Raise the default bounds, so that they leave room beyond the start state.
-    let usual = Bounds::of(grain);
+    let usual = SearchBounds::of(grain);
     let later = |at_start: u64, usual: u64| if at_start > 0 { usual.max(at_start + 2) } else { usual };
     let bounds =
-        Bounds { term_max: later(term, usual.term_max), log_max: later(log, usual.log_max), ..usual };
+        SearchBounds { term_max: later(term, usual.term_max), log_max: later(log, usual.log_max), ..usual };
 
     let count = servers.len() as u8;
     let fits = arguments.goal.fits(count).and_then(|()| arguments.goal.fits_search());
     fits.map_err(|why| CliError::Message(format!("--goal: {why}.")))?;
-    Ok(arguments.limits.apply(Search {
-        from: Model::of(start.world(), start.checker()),
+    Ok(arguments.limits.apply(SearchConfig {
+        from: ModelState::of(start.world(), start.checker()),
         rules: start.world().rules(),
         bounds,
-        ..Search::new(count, grain, arguments.goal.clone())
+        ..SearchConfig::new(count, grain, arguments.goal.clone())
     }))
 }
 
 /// Replays a search's steps in the simulator, and appends a description of each to `text`. Servers that are
 /// down in `states` crash at the end.
-pub fn tell(
+pub fn replay_and_describe(
     start: Run,
-    states: &[Shorthand],
-    grain: Grain,
-    steps: &[Gesture],
+    states: &[ServerShorthand],
+    grain: Granularity,
+    steps: &[SearchStep],
     text: &mut String,
 ) -> Result<Run, CliError> {
     let mut told = start.world().events();
     let mut number = 0;
-    let again = arrive(start, states, grain, steps, |run, step| {
+    let again = replay_to_state(start, states, grain, steps, |run, step| {
         number += 1;
         let _ = writeln!(text, "{number:>3}. {step}.");
-        let scene = Scene::of(run);
+        let scene = TraceContext::of(run);
         for event in run.events().iter().filter(|event| event.id.0 >= told) {
             let line = sentence(event, scene);
-            if !matches!(line.kind, Kind::Network | Kind::Action | Kind::Disk) {
+            if !matches!(line.kind, EventCategory::Network | EventCategory::Action | EventCategory::Disk) {
                 let _ = writeln!(text, "     {line}");
             }
         }
@@ -191,24 +198,26 @@ pub fn tell(
     Ok(run)
 }
 
-fn not_found(within: &Search, found: &Found) -> String {
-    let steps = count(u64::from(found.progress.depth), "step");
-    let (looked, bounds) = (explored(found), bounds(within));
+fn describe_not_found(within: &SearchConfig, found: &SearchResult) -> String {
+    let steps = pluralise(u64::from(found.progress.depth), "step");
+    let (looked, bounds) = (describe_explored(found), describe_bounds(within));
     match found.ended {
-        Ended::Exhausted => match flags(within, found) {
+        StopReason::Exhausted => match suggest_flags(within, found) {
             Some(looser) => format!(
                 "Not found: no run within these limits reaches the goal ({bounds}; {looked}).\nTo search further, \
                  use {looser}.\n"
             ),
             None => format!("Not found: no run reaches the goal, whatever the limits ({looked}).\n"),
         },
-        Ended::Steps => format!(
+        StopReason::Steps => format!(
             "Not found within {steps} ({bounds}; {looked}).\nA longer run may reach the goal; raise --max.\n"
         ),
-        Ended::Cancelled => format!("Stopped by Ctrl-C. Not found within {steps} ({bounds}; {looked}).\n"),
+        StopReason::Cancelled => {
+            format!("Stopped by Ctrl-C. Not found within {steps} ({bounds}; {looked}).\n")
+        }
         _ => {
-            let memory = size(within.bytes_max);
-            let tighter = flags(within, found).map_or(String::new(), |tighter| {
+            let memory = format_size(within.bytes_max);
+            let tighter = suggest_flags(within, found).map_or(String::new(), |tighter| {
                 format!("Tighter limits leave fewer states, so the search gets deeper; try {tighter}.\n")
             });
             format!(

@@ -1,21 +1,21 @@
 //! `wavetank shrink`: reduces a recording to a small one with the same violation or goal.
 
-use crate::arguments::recording::{Saving, describe_recording_error, recording};
-use crate::commands::run::{Broken, broken, violations, witness};
+use crate::arguments::recording::{SaveRecordingArgs, describe_recording_error, read_recording};
+use crate::commands::run::{ViolationJson, collect_violations, format_violation, violations_to_json};
 use crate::exit::{CliError, CliOutcome, CliResult, file_error};
-use crate::formatting::{count, json_line};
+use crate::formatting::{json_line, pluralise};
 use crate::input_file::InputFile;
 use crate::interrupt;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
-use crate::terminal::{StyledText, complain, report};
+use crate::terminal::{StyledText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use wavetank::check::Property;
 use wavetank::check::goal::Goal;
-use wavetank::explore::{NotShrunk, Target, shrink};
-use wavetank::i18n::Arg;
+use wavetank::explore::{FuzzTarget, ShrinkError, shrink};
+use wavetank::i18n::TextArgument;
 use wavetank::timeline::Recording;
 
 #[derive(Args)]
@@ -24,10 +24,10 @@ pub struct ShrinkArgs {
     #[arg(value_name = "FILE")]
     file: InputFile,
     /// The property that must still be violated, such as ElectionSafety [default: the first one violated]
-    #[arg(long, value_name = "PROPERTY", value_parser = property)]
+    #[arg(long, value_name = "PROPERTY", value_parser = parse_property)]
     property: Option<Property>,
     /// A goal that must still be reached, instead of a violation; see `wavetank help goals`
-    #[arg(long, value_name = "EXPR", conflicts_with = "property")]
+    #[arg(long, value_name = "EXPR", conflicts_with = "parse_property")]
     goal: Option<Goal>,
     /// Maximum number of recordings to try
     #[arg(long, value_name = "N", default_value_t = 100_000)]
@@ -36,14 +36,14 @@ pub struct ShrinkArgs {
     #[arg(short, long, value_name = "FILE")]
     out: Option<OutputFile>,
     #[command(flatten)]
-    saving: Saving,
+    saving: SaveRecordingArgs,
     /// Print the result as one line of JSON
     #[arg(long)]
     json: bool,
 }
 
 /// Parses a property's name, ignoring case, spaces and hyphens.
-fn property(text: &str) -> Result<Property, String> {
+fn parse_property(text: &str) -> Result<Property, String> {
     let plain =
         |name: &str| name.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_lowercase();
     let found = Property::ALL.into_iter().find(|property| plain(&property.word()) == plain(text));
@@ -55,33 +55,33 @@ fn property(text: &str) -> Result<Property, String> {
 
 pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let file = &arguments.file;
-    let large = recording(file)?;
+    let large = read_recording(file)?;
     check_outputs(&arguments.out, [file])?;
     let target = match (&arguments.goal, arguments.property) {
-        (Some(goal), _) => Target::Goal(goal.clone()),
-        (None, Some(property)) => Target::Property(property),
-        (None, None) => Target::Any,
+        (Some(goal), _) => FuzzTarget::Goal(goal.clone()),
+        (None, Some(property)) => FuzzTarget::Property(property),
+        (None, None) => FuzzTarget::Any,
     };
 
-    interrupt::heeded();
+    interrupt::enable_graceful_stop();
     let mut progress = ProgressLine::new();
     let shrunk = shrink(&large, &target, arguments.replays, |small, tried| {
-        progress.show(|| format!("{tried} recordings tried; the smallest has {}", size(small)));
-        !interrupt::asked()
+        progress.show(|| format!("{tried} recordings tried; the smallest has {}", describe_size(small)));
+        !interrupt::is_requested()
     });
     drop(progress);
 
     let shrunk = match shrunk {
         Ok(shrunk) => shrunk,
-        Err(NotShrunk::Recording(why)) => return Err(file_error(file, describe_recording_error(&why))),
-        Err(NotShrunk::CalledOff) => {
+        Err(ShrinkError::Recording(why)) => return Err(file_error(file, describe_recording_error(&why))),
+        Err(ShrinkError::CalledOff) => {
             return Err(CliError::Interrupted(
                 "stopped by Ctrl-C in the first replay. Nothing was written.".into(),
             ));
         }
-        Err(why @ NotShrunk::NotThere(_)) => {
-            report(&if arguments.json {
-                json(&large, None, 1, CliOutcome::Negative)
+        Err(why @ ShrinkError::NotThere(_)) => {
+            print_report(&if arguments.json {
+                format_json(&large, None, 1, CliOutcome::Negative)
             } else {
                 format!("{why}\n")
             })?;
@@ -96,8 +96,8 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
         false => CliOutcome::LimitReached,
     };
     if arguments.json {
-        arguments.saving.deliver(
-            &StyledText::plain(json(&large, Some(&small), shrunk.replays, end)),
+        arguments.saving.print_and_save(
+            &StyledText::plain(format_json(&large, Some(&small), shrunk.replays, end)),
             Some(&small),
             arguments.out.as_ref(),
         )?;
@@ -106,7 +106,7 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
 
     let early = match end {
         CliOutcome::Interrupted => {
-            format!("Stopped by Ctrl-C after {}.\n", count(shrunk.replays.into(), "replay"))
+            format!("Stopped by Ctrl-C after {}.\n", pluralise(shrunk.replays.into(), "replay"))
         }
         CliOutcome::LimitReached => {
             "The limit of replays was reached. A higher --replays may give a smaller recording.\n".into()
@@ -116,30 +116,34 @@ pub fn shrink_file(arguments: &ShrinkArgs) -> CliResult {
     let Some(out) = &arguments.out else {
         // Without `--out`, the recording goes to standard output in place of a report.
         if !early.is_empty() {
-            complain(early.trim_end());
+            print_diagnostic(early.trim_end());
         }
         return arguments.saving.save(&small, &OutputFile::new("-")).map(|()| end);
     };
 
-    let mut text = StyledText::plain(format!("Shrunk from {} to {}.\n{early}", size(&large), size(&small)));
-    for (violation, events) in witness(&small) {
-        text.push_verdict(CliOutcome::Negative, &broken(&violation, &events));
+    let mut text = StyledText::plain(format!(
+        "Shrunk from {} to {}.\n{early}",
+        describe_size(&large),
+        describe_size(&small)
+    ));
+    for (violation, events) in collect_violations(&small) {
+        text.push_verdict(CliOutcome::Negative, &format_violation(&violation, &events));
     }
-    arguments.saving.deliver(&text, Some(&small), Some(out))?;
+    arguments.saving.print_and_save(&text, Some(&small), Some(out))?;
     Ok(end)
 }
 
 /// Formats the output of `shrink --json`.
-fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutcome) -> String {
+fn format_json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutcome) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
-    struct Line<'a> {
+    struct ShrinkResultJson<'a> {
         format: &'static str,
         version: u32,
         ended: &'static str,
         replays: u32,
         actions_before: usize,
-        violations: Vec<Broken>,
+        violations: Vec<ViolationJson>,
         recording: Option<&'a Recording>,
     }
     let ended = match end {
@@ -148,10 +152,10 @@ fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutc
         CliOutcome::LimitReached => "replays",
         CliOutcome::Interrupted => "interrupted",
     };
-    let seen = small.map(witness).unwrap_or_default();
-    let violations = violations(seen.iter().map(|(violation, _)| violation));
+    let seen = small.map(collect_violations).unwrap_or_default();
+    let violations = violations_to_json(seen.iter().map(|(violation, _)| violation));
     let actions_before = large.actions.len();
-    json_line(&Line {
+    json_line(&ShrinkResultJson {
         format: "wavetank-shrink",
         version: 1,
         ended,
@@ -162,8 +166,8 @@ fn json(large: &Recording, small: Option<&Recording>, replays: u32, end: CliOutc
     })
 }
 
-fn size(recording: &Recording) -> String {
-    let actions = count(recording.actions.len() as u64, "action");
-    let servers = count(u64::from(recording.setup.servers), "server");
-    format!("{actions} on {servers} in {}", Arg::Time(recording.end.at_us))
+fn describe_size(recording: &Recording) -> String {
+    let actions = pluralise(recording.actions.len() as u64, "action");
+    let servers = pluralise(u64::from(recording.setup.servers), "server");
+    format!("{actions} on {servers} in {}", TextArgument::Time(recording.end.at_us))
 }

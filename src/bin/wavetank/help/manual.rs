@@ -2,7 +2,7 @@
 
 use super::markdown;
 use crate::exit::CliError;
-use crate::terminal::{is_dumb, report};
+use crate::terminal::{is_dumb, print_report};
 use std::io::{self, IsTerminal, Write};
 use std::process::{Command, Stdio};
 
@@ -36,7 +36,7 @@ pub fn print_paged(text: &str) -> Result<(), CliError> {
     if io::stdout().is_terminal() && !is_dumb() && run_pager(text).is_some() {
         return Ok(());
     }
-    report(text)
+    print_report(text)
 }
 
 /// Returns `None` if no pager could be started.
@@ -46,7 +46,7 @@ fn run_pager(text: &str) -> Option<()> {
     let mut pager = Command::new(program).args(arguments).stdin(Stdio::piped()).spawn().ok()?;
 
     // Ctrl-C is meant for the pager, and the reader may quit before the end.
-    crate::interrupt::heeded();
+    crate::interrupt::enable_graceful_stop();
     if let Some(mut stdin) = pager.stdin.take() {
         let _ = stdin.write_all(text.as_bytes());
     }

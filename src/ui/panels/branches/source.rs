@@ -1,13 +1,13 @@
 //! Reads the tree of branches from the timeline.
 
-use crate::explain::standing;
-use crate::layout::tape::{Picture, Window};
+use crate::explain::describe_replay_status;
+use crate::layout::term_history::{TermHistoryPicture, VisibleRange};
 use crate::timeline::{BranchId, Recording, Timeline};
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 
 /// One branch in the tree.
 #[derive(Clone, PartialEq)]
-pub struct Row {
+pub struct BranchRowView {
     pub id: BranchId,
     pub name: String,
     /// How many branches lie above it in the tree.
@@ -27,17 +27,17 @@ pub struct Row {
 }
 
 /// Returns the time of the first action that a branch does not share with its parent.
-fn leaves_at(own: &Recording, parent: &Recording) -> u64 {
+fn fork_time_us(own: &Recording, parent: &Recording) -> u64 {
     let shared = own.actions.iter().zip(&parent.actions).take_while(|(a, b)| a == b).count();
     own.actions.get(shared).map_or(own.end.at_us, |stamped| stamped.when.at_us)
 }
 
 /// Returns the branches in depth-first order.
-pub fn rows(tank: &Tank) -> Vec<Row> {
+pub fn rows(run_store: &RunStore) -> Vec<BranchRowView> {
     let mut rows = Vec::new();
-    tank.look(|timeline| add_below(timeline, None, 0, &mut rows));
+    run_store.with_timeline(|timeline| add_subtree(timeline, None, 0, &mut rows));
 
-    let grows = tank.is_playing() && tank.look(Timeline::is_at_end);
+    let grows = run_store.is_playing() && run_store.with_timeline(Timeline::is_at_end);
     if let Some(row) = rows.iter_mut().find(|row| row.current && grows) {
         row.grows = true;
         // Round to tenths of a second, so that the thumbnail is not redrawn in every frame.
@@ -46,35 +46,39 @@ pub fn rows(tank: &Tank) -> Vec<Row> {
     rows
 }
 
-fn add_below(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows: &mut Vec<Row>) {
+fn add_subtree(timeline: &Timeline, parent: Option<BranchId>, depth: usize, rows: &mut Vec<BranchRowView>) {
     for branch in timeline.branches().filter(|branch| timeline.parent(branch) == parent) {
         let from = parent.and_then(|id| timeline.find_branch(id));
-        rows.push(Row {
+        rows.push(BranchRowView {
             id: branch.id(),
             name: branch.name().to_owned(),
             depth,
             current: branch.id() == timeline.branch().id(),
             leaves: from
-                .map(|from| (from.name().to_owned(), leaves_at(branch.recording(), from.recording()))),
+                .map(|from| (from.name().to_owned(), fork_time_us(branch.recording(), from.recording()))),
             actions: branch.recording().actions.len(),
             grows: false,
             end_us: branch.recording().end.at_us,
-            differs: standing(branch.standing(), branch.made_by()),
+            differs: describe_replay_status(branch.replay_status(), branch.recorded_semantics()),
         });
-        add_below(timeline, Some(branch.id()), depth + 1, rows);
+        add_subtree(timeline, Some(branch.id()), depth + 1, rows);
     }
 }
 
 /// Whether the last change to the branches can be undone.
-pub fn can_undo(tank: &Tank) -> bool {
-    tank.look(Timeline::can_undo)
+pub fn can_undo(run_store: &RunStore) -> bool {
+    run_store.with_timeline(Timeline::can_undo)
 }
 
 /// Returns the layout of a branch's term history, and whether any of the branch has been replayed yet.
-pub fn picture(tank: &Tank, id: BranchId, window: &Window) -> Option<(Picture, bool)> {
-    tank.look(|timeline| {
+pub fn picture(
+    run_store: &RunStore,
+    id: BranchId,
+    window: &VisibleRange,
+) -> Option<(TermHistoryPicture, bool)> {
+    run_store.with_timeline(|timeline| {
         let branch = timeline.find_branch(id)?;
         let known_us = branch.known_us();
-        Some((Picture::of(branch.tape(), window, known_us as f64), known_us > 0))
+        Some((TermHistoryPicture::of(branch.term_history(), window, known_us as f64), known_us > 0))
     })
 }

@@ -1,12 +1,14 @@
 //! Chooses the caption's text from the state and the recent events of the run.
 
-use crate::explain::{Claim, Fate, Headline, Scene, headline, sentence, situation};
+use crate::explain::{
+    EntryOutcome, LatestHeadline, SentenceClaim, TraceContext, headline, sentence, situation,
+};
 use crate::i18n::say;
-use crate::questions::{Asked, Status};
+use crate::questions::{QuestionAtEvent, RunHeadline};
 use crate::raft::{RoleName, ServerId};
 use crate::sim::{EventId, Server, World};
-use crate::timeline::{Run, Start};
-use crate::ui::state::tank::Tank;
+use crate::timeline::{Run, StartState};
+use crate::ui::state::run_store::RunStore;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -15,44 +17,45 @@ const RANKED_MAX: usize = 200;
 
 /// Caches the caption, so that each event is described only once.
 #[derive(Default)]
-pub struct Latest {
+pub struct CaptionCache {
     generation: u64,
     /// In a lesson, the first event after its set-up.
     since: Option<u64>,
     /// The first event that has not been examined yet.
     next: u64,
     /// The caption for the latest significant event.
-    news: Option<Rc<Status>>,
+    key_event: Option<Rc<RunHeadline>>,
     /// The caption that was returned last.
-    shown: Option<Rc<Status>>,
+    shown: Option<Rc<RunHeadline>>,
 }
 
-impl Latest {
+impl CaptionCache {
     /// If `since` is given, ignores all earlier events and all actions.
     pub fn begin_at(&mut self, since: Option<u64>) {
         if self.since != since {
-            *self = Latest { since, generation: u64::MAX, ..Latest::default() };
+            *self = CaptionCache { since, generation: u64::MAX, ..CaptionCache::default() };
         }
     }
 
     /// Returns the current caption: a violation, else a notable state of the cluster, else the latest
     /// significant event. After a learner's move in a lesson, that is the move's most important event.
-    pub fn look(&mut self, tank: &Tank) -> Option<Rc<Status>> {
-        let news = self.news(tank);
-        let violated = tank.unheeded().into_iter().next();
-        let is_at_rest = !tank.is_playing() && !tank.is_animating();
-        let move_start = if tank.playback().is_some() { self.since } else { tank.move_start() };
+    pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        let news = self.latest_key_event(run_store);
+        let violated = run_store.new_violations().into_iter().next();
+        let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
+        let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
         let start = self.since.zip(move_start).map(|(since, moved)| since.max(moved)).filter(|_| is_at_rest);
 
-        self.shown = tank.with_shown(|run| {
-            let violated =
-                violated.filter(|it| it.event.0 < run.world().events()).map(|it| Status::of_violation(&it));
+        self.shown = run_store.with_shown(|run| {
+            let violated = violated
+                .filter(|it| it.event.0 < run.world().events())
+                .map(|it| RunHeadline::of_violation(&it));
             let news = start.and_then(|start| find_most_important(run, start)).or(news);
             if self.since.is_some_and(|since| run.world().events() <= since) {
                 return None;
             }
 
-            let standing = violated.or_else(|| Some(Status::of_situation(run, situation(run.world())?)));
+            let standing = violated.or_else(|| Some(RunHeadline::of_situation(run, situation(run.world())?)));
             let mut status = standing.map(Rc::new).or(news)?;
             if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
                 Rc::make_mut(&mut status).detail = say!("panel-caption-disk", server).into();
@@ -63,90 +66,103 @@ impl Latest {
     }
 
     /// Returns the caption for the latest significant event.
-    fn news(&mut self, tank: &Tank) -> Option<Rc<Status>> {
-        tank.with_shown(|run| {
+    fn latest_key_event(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        run_store.with_shown(|run| {
             let happened = run.events().back().map_or(0, |event| event.id.0 + 1);
-            if self.generation != tank.generation() || happened < self.next {
-                *self = Latest { generation: tank.generation(), since: self.since, ..Latest::default() };
+            if self.generation != run_store.generation() || happened < self.next {
+                *self = CaptionCache {
+                    generation: run_store.generation(),
+                    since: self.since,
+                    ..CaptionCache::default()
+                };
             }
 
             let from = self.next.max(self.since.unwrap_or(0));
             match headline(run, EventId(from)) {
                 // In manual mode the learner delivers each message, so describe even routine ones.
-                Headline::NoNews if self.since.is_some() && run.world().is_manual() && happened > from => {
-                    self.news = last_decision(run, from).or(self.news.take());
+                LatestHeadline::NoNews
+                    if self.since.is_some() && run.world().is_manual() && happened > from =>
+                {
+                    self.key_event = last_decision(run, from).or(self.key_event.take());
                 }
-                Headline::Found(said) if said.acted && self.since.is_some() => {
-                    self.news = last_decision(run, from).filter(|_| run.world().is_manual())
+                LatestHeadline::Found(said) if said.acted && self.since.is_some() => {
+                    self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
                 }
-                Headline::Found(said) if said.acted && run.world().is_manual() => {
+                LatestHeadline::Found(said) if said.acted && run.world().is_manual() => {
                     let decision = last_decision(run, said.about.event.0);
-                    self.news = decision.or_else(|| Some(Rc::new(Status::of_event(run, &said))));
+                    self.key_event = decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &said))));
                 }
-                Headline::Found(said) => self.news = Some(Rc::new(Status::of_event(run, &said))),
-                Headline::NoNews => {}
+                LatestHeadline::Found(said) => {
+                    self.key_event = Some(Rc::new(RunHeadline::of_event(run, &said)))
+                }
+                LatestHeadline::NoNews => {}
                 // The old sentence may no longer be true.
-                Headline::Unknown => self.news = None,
+                LatestHeadline::Unknown => self.key_event = None,
             }
 
             self.next = happened;
-            self.news.clone()
+            self.key_event.clone()
         })
     }
 
     /// Returns the previous caption without updating it, unless the run has been replaced.
-    pub fn held(&mut self, tank: &Tank) -> Option<Rc<Status>> {
-        if self.generation == tank.generation() { self.shown.clone() } else { self.look(tank) }
+    pub fn frozen(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
+        if self.generation == run_store.generation() { self.shown.clone() } else { self.update(run_store) }
     }
 }
 
 /// Describes the last event, from number `from` on, in which a server applied a rule.
-fn last_decision(run: &Run, from: u64) -> Option<Rc<Status>> {
+fn last_decision(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
     let event = run
         .events()
         .iter()
         .rev()
         .take_while(|event| event.id.0 >= from)
         .find(|event| !event.guards.is_empty())?;
-    Some(Rc::new(Status::of_event(run, &sentence(event, Scene::of(run)))))
+    Some(Rc::new(RunHeadline::of_event(run, &sentence(event, TraceContext::of(run)))))
 }
 
 /// Describes the most important event from number `from` on. The later event wins a tie.
-fn find_most_important(run: &Run, from: u64) -> Option<Rc<Status>> {
-    let rank_claim = |claim: &Claim| match *claim {
-        Claim::Entries { fate: Fate::Deleted, .. } => Some(4),
-        Claim::Copies { majority: true, .. } | Claim::Snapshot { installed: true, .. } => Some(3),
-        Claim::Role { role: RoleName::Leader, .. } => Some(3),
-        Claim::Vote { granted: false, .. } | Claim::Append { accepted: false, .. } => Some(1),
+fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
+    let rank_claim = |claim: &SentenceClaim| match *claim {
+        SentenceClaim::Entries { fate: EntryOutcome::Deleted, .. } => Some(4),
+        SentenceClaim::Copies { majority: true, .. } | SentenceClaim::Snapshot { installed: true, .. } => {
+            Some(3)
+        }
+        SentenceClaim::Role { role: RoleName::Leader, .. } => Some(3),
+        SentenceClaim::Vote { granted: false, .. } | SentenceClaim::Append { accepted: false, .. } => Some(1),
         _ => None,
     };
 
     let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
     let sentences =
-        events.filter(|event| !event.guards.is_empty()).map(|event| sentence(event, Scene::of(run)));
+        events.filter(|event| !event.guards.is_empty()).map(|event| sentence(event, TraceContext::of(run)));
     let ranked = sentences.map(|said| (said.claims.iter().filter_map(rank_claim).max(), said));
 
     // A refusal counts only if at most its reply has followed.
     let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
     let news = ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
     let (_, said) = news.min_by_key(|(rank, _)| Reverse(*rank))?;
-    Some(Rc::new(Status::of_event(run, &said)))
+    Some(Rc::new(RunHeadline::of_event(run, &said)))
 }
 
 /// Returns the caption for a run without significant events.
-pub fn opening(tank: &Tank) -> String {
-    tank.look(|timeline| {
+pub fn initial_caption(run_store: &RunStore) -> String {
+    run_store.with_timeline(|timeline| {
         // Stop mentioning a custom initial state once the trace has dropped its first events.
         let lost = timeline.run().events().front().is_some_and(|event| event.id.0 > 0);
-        let has_guests = !timeline.run().world().guest_seats().is_empty();
-        say!("panel-caption-begin", first = lost || has_guests || timeline.recording().start == Start::Empty)
-            .into()
+        let has_guests = !timeline.run().world().guest_ids().is_empty();
+        say!(
+            "panel-caption-begin",
+            first = lost || has_guests || timeline.recording().start == StartState::Empty
+        )
+        .into()
     })
 }
 
 /// The question that explains a headline.
-pub fn why(tank: &Tank, status: &Status) -> Asked {
-    tank.with(|run| status.why(run))
+pub fn why(run_store: &RunStore, status: &RunHeadline) -> QuestionAtEvent {
+    run_store.with_run(|run| status.why(run))
 }
 
 /// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).

@@ -1,19 +1,19 @@
 //! Reads the console's replies and completions from the run.
 
-use crate::console::{Line, Shell, complete};
-use crate::ui::state::tank::Tank;
+use crate::console::{ConsoleOutput, ConsoleShell, complete};
+use crate::ui::state::run_store::RunStore;
 
 /// Attaches a shell to the run, skipping the replies that client C1 has already received.
-pub fn attach(tank: &Tank, shell: &mut Shell) {
-    tank.with(|run| shell.attach(run));
+pub fn attach(run_store: &RunStore, shell: &mut ConsoleShell) {
+    run_store.with_run(|run| shell.attach(run));
 }
 
 /// Returns the replies that client C1 has received since the last poll.
-pub fn news(tank: &Tank, shell: &mut Shell) -> Vec<Line> {
-    tank.with(|run| shell.poll(run))
+pub fn poll_replies(run_store: &RunStore, shell: &mut ConsoleShell) -> Vec<ConsoleOutput> {
+    run_store.with_run(|run| shell.poll(run))
 }
 
 /// Returns the completions of a partly typed line.
-pub fn completions(tank: &Tank, line: &str) -> Vec<String> {
-    tank.with(|run| complete(line, run))
+pub fn completions(run_store: &RunStore, line: &str) -> Vec<String> {
+    run_store.with_run(|run| complete(line, run))
 }

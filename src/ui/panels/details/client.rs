@@ -4,40 +4,40 @@ use super::{lines_html, source};
 use crate::i18n::say;
 use crate::questions::about_client;
 use crate::sim::ClientId;
-use crate::ui::panels::questions::{answered, events, list};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view_of};
+use crate::ui::panels::questions::{draw_answer, draw_events, draw_questions};
+use crate::ui::state::hooks::{use_run_store, use_view_of};
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ClientProps {
+pub struct ClientDetailsProps {
     pub id: ClientId,
 }
 
 /// Shows a client's state and requests.
 #[component]
-pub fn ClientDetails(props: &ClientProps) -> Html {
-    let tank = use_tank();
-    let lines = use_view_of(tank, props.id, |tank, id| source::client_lines(tank, *id));
+pub fn ClientDetails(props: &ClientDetailsProps) -> Html {
+    let run_store = use_run_store();
+    let lines = use_view_of(run_store, props.id, |run_store, id| source::client_lines(run_store, *id));
     let Some(lines) = &*lines else { return Html::default() };
-    html! { <><Life id={props.id} />{ lines_html(lines) }{ list(about_client(props.id)) }</> }
+    html! { <><LastRequestHistory id={props.id} />{ lines_html(lines) }{ draw_questions(about_client(props.id)) }</> }
 }
 
 /// Shows the status of a client's last request, and the events that concern it.
 #[component]
-fn Life(props: &ClientProps) -> Html {
-    let tank = use_tank();
+fn LastRequestHistory(props: &ClientDetailsProps) -> Html {
+    let run_store = use_run_store();
     let id = props.id;
     // Recompute only when the request makes progress, not in every frame.
-    let stage = use_view_of(tank.clone(), id, |tank, id| source::stage(tank, *id));
-    let told = use_memo((id, stage, tank.generation()), |(_, stage, _)| {
-        Some(source::request(&tank, id, (**stage)?.serial()?))
+    let stage = use_view_of(run_store.clone(), id, |run_store, id| source::request_progress(run_store, *id));
+    let told = use_memo((id, stage, run_store.generation()), |(_, stage, _)| {
+        Some(source::request(&run_store, id, (**stage)?.serial()?))
     });
     let Some((answer, shown)) = &*told else { return Html::default() };
     html! {
         <>
-            { answered(answer) }
-            if !shown.is_empty() { <h3>{ say!("panel-client-life").into_html() }</h3>{ events(&tank, shown) } }
+            { draw_answer(answer) }
+            if !shown.is_empty() { <h3>{ say!("panel-client-life").into_html() }</h3>{ draw_events(&run_store, shown) } }
         </>
     }
 }

@@ -1,55 +1,56 @@
 //! The details of a message: why it was sent, its fields, and the effect of its delivery.
 
 use super::lines_html;
-use super::source::{self, Flight};
-use crate::i18n::{Arg, say};
+use super::source::{self, InFlightMessageView};
+use crate::i18n::{TextArgument, say};
 use crate::questions::about_message;
 use crate::sim::{EventId, PacketName};
-use crate::ui::acts::{self, On, Place};
 use crate::ui::browser::hooks::clone;
-use crate::ui::panels::feed::decisions;
-use crate::ui::panels::questions::list;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view_of};
-use crate::ui::state::tank::{Selected, Tank};
-use crate::ui::words::{self, Line, content_lines, content_name, kind_words, line};
+use crate::ui::commands::{self, ButtonLocation, CommandTarget};
+use crate::ui::labels::{self, LabelledValue, content_lines, content_name, kind_label, line};
+use crate::ui::panels::event_feed::draw_decisions;
+use crate::ui::panels::questions::draw_questions;
+use crate::ui::state::hooks::{use_run_store, use_view_of};
+use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct MessageProps {
+pub struct MessageDetailsProps {
     pub name: PacketName,
 }
 
 /// Shows a message's fields, cause and status.
 #[component]
-pub fn MessageDetails(props: &MessageProps) -> Html {
+pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let name = props.name;
-    let tank = use_tank();
-    let facts = use_view_of(tank.clone(), name, |tank, name| source::flight(tank, *name));
+    let run_store = use_run_store();
+    let facts =
+        use_view_of(run_store.clone(), name, |run_store, name| source::message_in_flight(run_store, *name));
 
     // Keep showing the message's fields after it has left the network.
-    let last = use_mut_ref(|| None::<(PacketName, Flight)>);
+    let last = use_mut_ref(|| None::<(PacketName, InFlightMessageView)>);
     if let Some(facts) = &*facts {
         *last.borrow_mut() = Some((name, facts.clone()));
     }
     let known = last.borrow().as_ref().filter(|(of, _)| *of == name).map(|(_, facts)| facts.clone());
 
     let cause = known.as_ref().map(|known| known.cause);
-    let cause = use_memo((cause, tank.generation()), |_| told(&tank, cause?));
+    let cause = use_memo((cause, run_store.generation()), |_| describe_event(&run_store, cause?));
     let Some(known) = known else {
-        return html! { <><p>{ say!("panel-message-gone").into_html() }</p><Arrived {name} follows=false /></> };
+        return html! { <><p>{ say!("panel-message-gone").into_html() }</p><DeliveryResult {name} follows=false /></> };
     };
 
     let status = match &*facts {
         None => say!("panel-message-over"),
         Some(facts) if facts.held => say!("panel-message-held"),
         Some(facts) if facts.lost => say!("panel-message-lost"),
-        Some(facts) => say!("panel-message-arrives", at = Arg::Moment(facts.arrives_us)),
+        Some(facts) => say!("panel-message-arrives", at = TextArgument::Moment(facts.arrives_us)),
     };
-    let mut lines: Vec<Line> = vec![
+    let mut lines: Vec<LabelledValue> = vec![
         line(say!("panel-line-way"), format!("{} → {}", name.from, name.to)),
-        line(say!("panel-line-sent"), Arg::Moment(name.sent_us)),
+        line(say!("panel-line-sent"), TextArgument::Moment(name.sent_us)),
         line(say!("panel-line-status"), status),
     ];
     if name.copy > 0 {
@@ -58,14 +59,14 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
 
     html! {
         <>
-            <p class="message-name">{ kind_words(content_name(&known.content)).into_html() }</p>
+            <p class="message-name">{ kind_label(content_name(&known.content)).into_html() }</p>
             if let Some(text) = &*cause { <p><b>{ say!("panel-message-cause").into_html() }</b>{ " " }{ text }</p> }
             if facts.is_some() {
-                { acts::group(say!("panel-message-acts"), Place::Message, On::Message(name)) }
-                <Arrival {name} />
-                { list(about_message(name)) }
+                { commands::group(say!("panel-message-acts"), ButtonLocation::Message, CommandTarget::Message(name)) }
+                <DeliveryPreview {name} />
+                { draw_questions(about_message(name)) }
             } else {
-                <Arrived {name} follows=true />
+                <DeliveryResult {name} follows=true />
             }
             { lines_html(&content_lines(&known.content)) }
             { lines_html(&lines) }
@@ -74,34 +75,34 @@ pub fn MessageDetails(props: &MessageProps) -> Html {
 }
 
 /// Describes an event, or returns `None` if the trace no longer has it.
-fn told(tank: &Tank, event: EventId) -> Option<String> {
-    tank.event(event).map(|event| tank.sentence(&event).to_string())
+fn describe_event(run_store: &RunStore, event: EventId) -> Option<String> {
+    run_store.event(event).map(|event| run_store.sentence(&event).to_string())
 }
 
 /// Shows what would happen if the message arrived now. Recomputed only when the receiver's state changes.
 #[component]
-fn Arrival(props: &MessageProps) -> Html {
-    let tank = use_tank();
+fn DeliveryPreview(props: &MessageDetailsProps) -> Html {
+    let run_store = use_run_store();
     let name = props.name;
-    let receiver = use_view_of(tank.clone(), name, |tank, name| source::receiver(tank, *name));
-    let tried = use_memo((name, receiver), |_| source::if_delivered(&tank, name));
+    let receiver = use_view_of(run_store.clone(), name, |run_store, name| source::receiver(run_store, *name));
+    let tried = use_memo((name, receiver), |_| source::if_delivered(&run_store, name));
     match &*tried {
         Ok((event, text)) => html! {
             <div class="arrival">
                 <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ text }</p>
                 if !event.guards.is_empty() {
-                    <details><summary>{ say!("panel-arrival-checks").into_html() }</summary>{ decisions(event) }</details>
+                    <details><summary>{ say!("panel-arrival-checks").into_html() }</summary>{ draw_decisions(event) }</details>
                 }
             </div>
         },
         Err(why) => {
-            html! { <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ words::sentence(why) }</p> }
+            html! { <p><b>{ say!("panel-arrival").into_html() }</b>{ " " }{ labels::sentence(why) }</p> }
         }
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ArrivedProps {
+struct DeliveryResultProps {
     name: PacketName,
     /// Whether to select the reply automatically, because the message arrived while it was selected.
     follows: bool,
@@ -109,27 +110,27 @@ struct ArrivedProps {
 
 /// Shows the effect of a delivered message, with a button for its reply while that is in flight.
 #[component]
-fn Arrived(props: &ArrivedProps) -> Html {
-    let tank = use_tank();
-    let &ArrivedProps { name, follows } = props;
-    let found = use_view_of(tank.clone(), name, |tank, name| source::delivery(tank, *name));
+fn DeliveryResult(props: &DeliveryResultProps) -> Html {
+    let run_store = use_run_store();
+    let &DeliveryResultProps { name, follows } = props;
+    let found = use_view_of(run_store.clone(), name, |run_store, name| source::delivery(run_store, *name));
     let reply = found.and_then(|(_, reply)| reply);
-    use_effect_with((tank.clone(), reply, follows), |(tank, reply, follows)| {
+    use_effect_with((run_store.clone(), reply, follows), |(run_store, reply, follows)| {
         if let Some(reply) = reply.filter(|_| *follows) {
-            tank.select(Some(Selected::Message(reply)));
+            run_store.select(Some(SelectedItem::Message(reply)));
         }
     });
 
     let Some((event, _)) = *found else { return Html::default() };
-    let select = |selected| clone!([tank], move || tank.select(Some(selected)));
+    let select = |selected| clone!([run_store], move || run_store.select(Some(selected)));
     html! {
         <>
-            <p>{ told(&tank, event) }</p>
+            <p>{ describe_event(&run_store, event) }</p>
             <div class="actions">
                 if let Some(reply) = reply {
-                    { button("reply", say!("panel-reply"), "primary", select(Selected::Message(reply))) }
+                    { button("reply", say!("panel-reply"), "primary", select(SelectedItem::Message(reply))) }
                 }
-                { button("why", say!("panel-caption-why"), "", select(Selected::Question(tank.why(event)))) }
+                { button("why", say!("panel-caption-why"), "", select(SelectedItem::Question(run_store.why_question(event)))) }
             </div>
         </>
     }

@@ -5,37 +5,37 @@ mod disk;
 pub(super) mod source;
 
 use super::lines_html;
-use crate::i18n::{Arg, say};
+use crate::i18n::{TextArgument, say};
 use crate::raft::ServerId;
-use crate::ui::acts::{self, DoButton, On, Place};
-use crate::ui::panels::questions::{ServerProps, ServerQuestions};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_tank, use_view_of};
-use disk::DiskSpeed;
-use source::Peer;
+use crate::ui::commands::{self, ButtonLocation, CommandButton, CommandTarget};
+use crate::ui::panels::questions::{ServerIdProps, ServerQuestions};
+use crate::ui::state::hooks::{use_run_store, use_view_of};
+use crate::ui::widgets::localized_html::IntoHtml;
+use disk::DiskSpeedField;
+use source::PeerRowView;
 use yew::prelude::*;
 
 /// Shows one server's state, and the commands that apply to it, such as *Crash*.
 #[component]
-pub fn ServerDetails(props: &ServerProps) -> Html {
+pub fn ServerDetails(props: &ServerIdProps) -> Html {
     let id = props.id;
-    let tank = use_tank();
-    let facts = use_view_of(tank.clone(), id, |tank, id| source::facts(tank, *id));
+    let run_store = use_run_store();
+    let facts = use_view_of(run_store.clone(), id, |run_store, id| source::server_view(run_store, *id));
     let Some(facts) = &*facts else { return html! { <p>{ say!("panel-no-server").into_html() }</p> } };
 
     html! {
         <>
-            { acts::group(say!("panel-server-acts", server = id), Place::Server, On::Server(id)) }
+            { commands::group(say!("panel-server-acts", server = id), ButtonLocation::Server, CommandTarget::Server(id)) }
             <ServerQuestions {id} />
             { lines_html(&facts.lines) }
 
-            if !facts.kept.is_empty() {
+            if !facts.persistent.is_empty() {
                 <h3>{ say!("panel-server-kept").into_html() }</h3>
-                { lines_html(&facts.kept) }
+                { lines_html(&facts.persistent) }
             }
-            if !facts.memory.is_empty() {
+            if !facts.volatile.is_empty() {
                 <h3>{ say!("panel-server-memory").into_html() }</h3>
-                { lines_html(&facts.memory) }
+                { lines_html(&facts.volatile) }
             }
             if !facts.peers.is_empty() {
                 <h3>{ say!("panel-peers", leads = facts.leads).into_html() }</h3>
@@ -47,22 +47,22 @@ pub fn ServerDetails(props: &ServerProps) -> Html {
             }
 
             <h3>{ say!("panel-server-more").into_html() }</h3>
-            { acts::group(say!("panel-server-membership", server = id), Place::Membership, On::Server(id)) }
+            { commands::group(say!("panel-server-membership", server = id), ButtonLocation::Membership, CommandTarget::Server(id)) }
             <details class="faults">
                 <summary>{ say!("panel-server-faults").into_html() }</summary>
-                { acts::group(say!("panel-server-faults-of", server = id), Place::Faults, On::Server(id)) }
-                <DiskSpeed {id} disk={facts.disk.clone()} />
+                { commands::group(say!("panel-server-faults-of", server = id), ButtonLocation::Faults, CommandTarget::Server(id)) }
+                <DiskSpeedField {id} disk={facts.disk.clone()} />
             </details>
             <details class="faults">
                 <summary>{ say!("panel-sends").into_html() }</summary>
-                { for facts.peers.iter().map(|peer| acts::group(say!("panel-sends-to", server = peer.id), Place::Sends, On::Way(id, peer.id))) }
+                { for facts.peers.iter().map(|peer| commands::group(say!("panel-sends-to", server = peer.id), ButtonLocation::Sends, CommandTarget::Link(id, peer.id))) }
             </details>
         </>
     }
 }
 
 /// Draws the links to and from each peer and, for a leader, each peer's progress.
-fn peer_table(id: ServerId, peers: &[Peer], is_leader: bool) -> Html {
+fn peer_table(id: ServerId, peers: &[PeerRowView], is_leader: bool) -> Html {
     html! {
         <table class="peers">
             <thead><tr>
@@ -80,10 +80,12 @@ fn peer_table(id: ServerId, peers: &[Peer], is_leader: bool) -> Html {
     }
 }
 
-fn peer_row(id: ServerId, peer: &Peer, is_leader: bool) -> Html {
+fn peer_row(id: ServerId, peer: &PeerRowView, is_leader: bool) -> Html {
     let [next, matched, mode] = match &peer.progress {
-        Some((next, matched, mode)) => [Arg::from(*next), Arg::from(*matched), mode.clone().into()],
-        None => ["–"; 3].map(Arg::from),
+        Some((next, matched, mode)) => {
+            [TextArgument::from(*next), TextArgument::from(*matched), mode.clone().into()]
+        }
+        None => ["–"; 3].map(TextArgument::from),
     };
 
     html! {
@@ -101,7 +103,7 @@ fn peer_row(id: ServerId, peer: &Peer, is_leader: bool) -> Html {
 }
 
 fn link_cell(from: ServerId, to: ServerId, cut: bool) -> Html {
-    html! { <td>{ format!("{} · ", say!("panel-link-state", cut)) }{ way_buttons(from, to) }</td> }
+    html! { <td>{ format!("{} · ", say!("panel-link-state", cut)) }{ link_direction_buttons(from, to) }</td> }
 }
 
 /// Draws one key of the state machine. The empty key holds the value of `set` commands.
@@ -111,6 +113,6 @@ fn store_row(key: &str, value: &str) -> Html {
 }
 
 /// Draws the buttons for the link from `from` to `to`.
-pub fn way_buttons(from: ServerId, to: ServerId) -> Html {
-    html! { { for acts::at(Place::Way).map(|act| html! { <DoButton key={act.name} {act} on={On::Way(from, to)} /> }) } }
+pub fn link_direction_buttons(from: ServerId, to: ServerId) -> Html {
+    html! { { for commands::at_location(ButtonLocation::Link).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::Link(from, to)} /> }) } }
 }

@@ -1,56 +1,68 @@
 //! Reads from the run the details of an event, a link, a message, a client and an entry.
 
-use crate::explain::{Scene, sentence};
-use crate::i18n::{Arg, say};
-use crate::questions::{Answer, Asked, Question, Slot, arrival, life, reply_to, story};
+use crate::explain::{TraceContext, sentence};
+use crate::i18n::{TextArgument, say};
+use crate::questions::{
+    LogEntryRef, QuestionAnswer, QuestionAtEvent, RunQuestion, arrival, entry_history, reply_to,
+    request_events,
+};
 use crate::raft::{Index, Payload, ServerId, ServerSet, Term};
-use crate::sim::{Brief, ClientId, Content, Endpoint, Event, EventId, Link, PacketName, Server};
+use crate::sim::{
+    ClientId, Endpoint, Event, EventId, LinkOptions, PacketContent, PacketName, Server, ServerSummary,
+};
 use crate::timeline::{BranchId, Run};
-use crate::ui::panels::questions::{Told, tell};
-use crate::ui::state::tank::Tank;
-use crate::ui::words::{Line, clip, line, outcome_text, payload_text};
+use crate::ui::labels::{LabelledValue, clip, line, outcome_text, payload_text};
+use crate::ui::panels::questions::{DescribedEvent, describe_events};
+use crate::ui::state::run_store::RunStore;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// How many earlier events may contribute to an event's sentence.
-const SCENE_EVENTS: u64 = 500;
+const CONTEXT_EVENTS: u64 = 500;
 
 /// Which run is shown, and which branch of it.
-pub fn branch(tank: &Tank) -> (u64, BranchId) {
-    (tank.generation(), tank.look(|timeline| timeline.branch().id()))
+pub fn branch(run_store: &RunStore) -> (u64, BranchId) {
+    (run_store.generation(), run_store.with_timeline(|timeline| timeline.branch().id()))
 }
 
 /// Returns an event of the current branch with its description, even if it is later than the time shown.
-pub fn event(tank: &Tank, id: EventId) -> Option<(Arc<Event>, String)> {
+pub fn event(run_store: &RunStore, id: EventId) -> Option<(Arc<Event>, String)> {
     // The description needs the preceding events as context.
-    let from = id.0.saturating_sub(SCENE_EVENTS);
-    let trace: VecDeque<_> =
-        tank.look(|timeline| timeline.trace(from, id.0 + 1, SCENE_EVENTS as usize + 1)).into();
+    let from = id.0.saturating_sub(CONTEXT_EVENTS);
+    let trace: VecDeque<_> = run_store
+        .with_timeline(|timeline| timeline.trace(from, id.0 + 1, CONTEXT_EVENTS as usize + 1))
+        .into();
     let event = trace.back().filter(|event| event.id == id).cloned()?;
-    let servers = tank.server_count();
-    let text = sentence(&event, Scene { servers, trace: &trace }).to_string();
+    let servers = run_store.server_count();
+    let text = sentence(&event, TraceContext { servers, trace: &trace }).to_string();
     Some((event, text))
 }
 
 /// One direction of a link.
 #[derive(PartialEq)]
-pub struct Way {
+pub struct LinkDirectionView {
     pub from: ServerId,
     pub to: ServerId,
     pub cut: bool,
-    pub link: Link,
+    pub link: LinkOptions,
     /// The number of messages in flight in this direction.
     pub in_flight: usize,
 }
 
 /// Both directions of the link between two servers.
-pub fn ways(tank: &Tank, a: ServerId, b: ServerId) -> [Way; 2] {
-    tank.with(|run| {
+pub fn link_directions(run_store: &RunStore, a: ServerId, b: ServerId) -> [LinkDirectionView; 2] {
+    run_store.with_run(|run| {
         let network = run.world().network();
         let way = |from, to| {
             let (start, end) = (Endpoint::Server(from), Endpoint::Server(to));
             let in_flight = network.between(start, end).count();
-            Way { from, to, cut: network.is_cut(start, end), link: network.link(start, end), in_flight }
+            LinkDirectionView {
+                from,
+                to,
+                cut: network.is_cut(start, end),
+                link: network.link(start, end),
+                in_flight,
+            }
         };
         [way(a, b), way(b, a)]
     })
@@ -58,8 +70,8 @@ pub fn ways(tank: &Tank, a: ServerId, b: ServerId) -> [Way; 2] {
 
 /// The content and delivery status of a message in flight.
 #[derive(Clone, PartialEq)]
-pub struct Flight {
-    pub content: Content,
+pub struct InFlightMessageView {
+    pub content: PacketContent,
     pub cause: EventId,
     pub arrives_us: u64,
     pub held: bool,
@@ -67,10 +79,10 @@ pub struct Flight {
 }
 
 /// Returns the message with this name, or `None` if it is no longer in flight.
-pub fn flight(tank: &Tank, name: PacketName) -> Option<Flight> {
-    tank.with(|run| {
+pub fn message_in_flight(run_store: &RunStore, name: PacketName) -> Option<InFlightMessageView> {
+    run_store.with_run(|run| {
         let packet = run.world().network().packet(name)?;
-        Some(Flight {
+        Some(InFlightMessageView {
             content: packet.content.clone(),
             cause: packet.cause,
             arrives_us: packet.arrives_us,
@@ -81,36 +93,36 @@ pub fn flight(tank: &Tank, name: PacketName) -> Option<Flight> {
 }
 
 /// The state of a message's receiver, if that is a server.
-pub fn receiver(tank: &Tank, name: PacketName) -> Option<Brief> {
+pub fn receiver(run_store: &RunStore, name: PacketName) -> Option<ServerSummary> {
     let id = name.to.server()?;
-    tank.with(|run| run.world().server(id).map(Server::brief))
+    run_store.with_run(|run| run.world().server(id).map(Server::summary))
 }
 
 /// The event that a message would cause if it arrived now, with its sentence; or why it can't arrive. This copies the run.
-pub fn if_delivered(tank: &Tank, name: PacketName) -> Result<(Arc<Event>, String), String> {
-    tank.with(|run| arrival(run, name))
+pub fn if_delivered(run_store: &RunStore, name: PacketName) -> Result<(Arc<Event>, String), String> {
+    run_store.with_run(|run| arrival(run, name))
 }
 
 /// The event in which a message arrived, and its reply while that is in flight.
-pub fn delivery(tank: &Tank, name: PacketName) -> Option<(EventId, Option<PacketName>)> {
-    tank.with(|run| reply_to(run, name))
+pub fn delivery(run_store: &RunStore, name: PacketName) -> Option<(EventId, Option<PacketName>)> {
+    run_store.with_run(|run| reply_to(run, name))
 }
 
 /// Lists a client's presumed leader, session and requests.
-pub fn client_lines(tank: &Tank, id: ClientId) -> Option<Vec<Line>> {
-    tank.with(|run| client_lines_in(run, id))
+pub fn client_lines(run_store: &RunStore, id: ClientId) -> Option<Vec<LabelledValue>> {
+    run_store.with_run(|run| client_lines_in(run, id))
 }
 
-pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
+pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<LabelledValue>> {
     let client = run.world().clients().iter().find(|client| client.id == id)?;
-    let mut lines: Vec<Line> = vec![
+    let mut lines: Vec<LabelledValue> = vec![
         line(say!("panel-line-believed"), client.target),
         line(say!("panel-line-session"), say!("panel-session", open = client.has_session)),
     ];
 
     if let Some(call) = &client.call {
         lines.push(line(say!("panel-line-operation"), clip(&call.op.as_typed(), 60)));
-        lines.push(line(say!("panel-line-since"), Arg::Moment(call.called_us)));
+        lines.push(line(say!("panel-line-since"), TextArgument::Moment(call.called_us)));
         lines.push(line(say!("panel-line-attempts"), call.attempts));
     }
     lines.push(line(say!("panel-line-queue"), client.queue.len()));
@@ -124,7 +136,7 @@ pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<Line>> {
 /// The progress of a client's last request. It is cheap to read, and is the cache key for the request's
 /// history.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Stage {
+pub struct ClientRequestProgress {
     /// The request under way: its number, its attempts, and whether the client waits for an answer.
     call: Option<(u32, u32, bool)>,
     /// The number of the last request that has finished.
@@ -133,7 +145,7 @@ pub struct Stage {
     committed: Index,
 }
 
-impl Stage {
+impl ClientRequestProgress {
     /// The number of the last request, if there was one.
     pub fn serial(self) -> Option<u32> {
         self.call.map(|(serial, ..)| serial).or(self.finished)
@@ -141,10 +153,10 @@ impl Stage {
 }
 
 /// Returns the current progress of a client's last request.
-pub fn stage(tank: &Tank, id: ClientId) -> Option<Stage> {
-    tank.with(|run| {
+pub fn request_progress(run_store: &RunStore, id: ClientId) -> Option<ClientRequestProgress> {
+    run_store.with_run(|run| {
         let client = run.world().clients().iter().find(|client| client.id == id)?;
-        Some(Stage {
+        Some(ClientRequestProgress {
             call: client.call.as_ref().map(|call| (call.serial, call.attempts, call.asked)),
             finished: client.finished.back().map(|done| done.serial),
             target: client.target,
@@ -154,16 +166,17 @@ pub fn stage(tank: &Tank, id: ClientId) -> Option<Stage> {
 }
 
 /// Explains the status of a client's last request, and describes the events that concern it.
-pub fn request(tank: &Tank, id: ClientId, serial: u32) -> (Answer, Vec<Told>) {
-    let (answer, events) =
-        tank.with(|run| (Asked::from(Question::Client(id)).answer(run), life(run, id, serial)));
-    (answer, tell(tank, &events))
+pub fn request(run_store: &RunStore, id: ClientId, serial: u32) -> (QuestionAnswer, Vec<DescribedEvent>) {
+    let (answer, events) = run_store.with_run(|run| {
+        (QuestionAtEvent::from(RunQuestion::Client(id)).answer(run), request_events(run, id, serial))
+    });
+    (answer, describe_events(run_store, &events))
 }
 
 /// The servers that have stored, persisted, committed and applied an entry. Cheap enough to read in every
 /// frame.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Spread {
+pub struct EntryReplicationStatus {
     term: Term,
     on: ServerSet,
     durable: ServerSet,
@@ -174,8 +187,12 @@ pub struct Spread {
 }
 
 /// Returns the replication status of server `id`'s entry at `index`, or `None` if it has none there.
-pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
-    tank.with(|run| {
+pub fn replication_status(
+    run_store: &RunStore,
+    id: ServerId,
+    index: Index,
+) -> Option<EntryReplicationStatus> {
+    run_store.with_run(|run| {
         let servers = run.world().servers();
         let entry = run.world().server(id)?.node.log().get(index)?;
         let those = |has: &dyn Fn(&Server) -> bool| -> ServerSet {
@@ -185,7 +202,7 @@ pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
         let leaders = || servers.iter().filter(|it| it.up && it.node.is_leader());
         let matches = |leader: &Server, id| leader.node.progress(id).is_some_and(|it| it.matched >= index);
 
-        Some(Spread {
+        Some(EntryReplicationStatus {
             term: entry.term,
             on: those(&|_| true),
             durable: those(&|it| it.node.durable_index() >= index),
@@ -197,20 +214,25 @@ pub fn spread(tank: &Tank, id: ServerId, index: Index) -> Option<Spread> {
 }
 
 /// Explains whether an entry is committed, and lists its details.
-pub fn entry(tank: &Tank, id: ServerId, index: Index, spread: Spread) -> (Answer, Vec<Line>) {
-    let committed = Asked::from(Question::Committed(Slot { index, log: Some(id) }));
-    tank.with(|run| (committed.answer(run), entry_lines(run, id, index, spread)))
+pub fn entry(
+    run_store: &RunStore,
+    id: ServerId,
+    index: Index,
+    spread: EntryReplicationStatus,
+) -> (QuestionAnswer, Vec<LabelledValue>) {
+    let committed = QuestionAtEvent::from(RunQuestion::Committed(LogEntryRef { index, log: Some(id) }));
+    run_store.with_run(|run| (committed.answer(run), entry_lines(run, id, index, spread)))
 }
 
 /// Lists an entry's content, replication status and origin.
-fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Line> {
-    let Spread { term, on, durable, acknowledged, known, applied } = spread;
+fn entry_lines(run: &Run, id: ServerId, index: Index, spread: EntryReplicationStatus) -> Vec<LabelledValue> {
+    let EntryReplicationStatus { term, on, durable, acknowledged, known, applied } = spread;
     let payload = run.world().server(id).and_then(|it| it.node.log().get(index)).map(|entry| &entry.payload);
     let configuration = matches!(payload, Some(Payload::Configuration(_)));
     let text = payload.map(|payload| clip(&payload_text(payload), 200)).unwrap_or_default();
-    let story = story(run, index, term);
+    let story = entry_history(run, index, term);
     let some = |servers: ServerSet| {
-        if servers.is_empty() { say!("panel-nowhere").into() } else { Arg::from(servers) }
+        if servers.is_empty() { say!("panel-nowhere").into() } else { TextArgument::from(servers) }
     };
     let mut lines = vec![
         line(say!("panel-line-payload", configuration), text),
@@ -223,10 +245,13 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: Spread) -> Vec<Lin
     ];
 
     if let Some((server, at_us, _)) = story.created {
-        lines.push(line(say!("panel-line-created"), say!("panel-created", server, at = Arg::Moment(at_us))));
+        lines.push(line(
+            say!("panel-line-created"),
+            say!("panel-created", server, at = TextArgument::Moment(at_us)),
+        ));
     }
     if let Some((at_us, _)) = story.committed {
-        lines.push(line(say!("panel-line-committed-at"), Arg::Moment(at_us)));
+        lines.push(line(say!("panel-line-committed-at"), TextArgument::Moment(at_us)));
     }
     lines
 }

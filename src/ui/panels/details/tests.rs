@@ -1,13 +1,13 @@
 //! Tests the details panel's text in short-lived states, such as a pending read or a leadership transfer.
 
-use super::server::source::facts_in;
+use super::server::source::server_view_in;
 use super::source::client_lines_in;
 use crate::js::args;
 use crate::raft::ServerId;
 use crate::sim::ClientId;
 use crate::timeline::Run;
-use crate::ui::state::setup::url;
-use crate::ui::words::{Line, content_lines};
+use crate::ui::labels::{LabelledValue, content_lines};
+use crate::ui::state::setup::url_query;
 
 const READ: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"readIndex"}}"#;
 const READ_AT_S2: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"follower","to":"S2"}}"#;
@@ -16,7 +16,7 @@ const WRITE_AT_S2: &str = r#"{"submit":{"op":{"put":{"key":"x","value":"2"}},"to
 
 /// Creates a run of three servers, with options written as a URL query.
 fn cluster(options: &str) -> Run {
-    Run::new(&url::parse(&format!("?seed=7&servers=3&noop=yes&{options}")).setup).unwrap()
+    Run::new(&url_query::parse(&format!("?seed=7&servers=3&noop=yes&{options}")).setup).unwrap()
 }
 
 fn act(run: &mut Run, json: &str) {
@@ -37,17 +37,17 @@ fn elect(run: &mut Run, server: &str, ms: u64) {
     assert_eq!(run.world().leader().unwrap().node.id().to_string(), server);
 }
 
-fn server(run: &Run, number: u8) -> Vec<Line> {
-    let facts = facts_in(run, ServerId::new(number).unwrap()).unwrap();
-    [facts.lines, facts.kept, facts.memory].concat()
+fn server(run: &Run, number: u8) -> Vec<LabelledValue> {
+    let facts = server_view_in(run, ServerId::new(number).unwrap()).unwrap();
+    [facts.lines, facts.persistent, facts.volatile].concat()
 }
 
-fn client(run: &Run) -> Vec<Line> {
+fn client(run: &Run) -> Vec<LabelledValue> {
     client_lines_in(run, ClientId::PERSON).unwrap()
 }
 
 /// Runs until a message is in flight that has `part` in its JSON.
-fn message(run: &mut Run, part: &str) -> Vec<Line> {
+fn message(run: &mut Run, part: &str) -> Vec<LabelledValue> {
     for _ in 0..1000 {
         let packets = run.world().network().packets();
         let matching =
@@ -62,7 +62,7 @@ fn message(run: &mut Run, part: &str) -> Vec<Line> {
 
 /// Asserts lines as `name: value`. An ellipsis stands for any text.
 #[track_caller]
-fn shows(lines: Vec<Line>, expected: &[&str]) {
+fn shows(lines: Vec<LabelledValue>, expected: &[&str]) {
     let lines: Vec<String> = lines
         .iter()
         .map(|(name, value)| format!("{name}: {value}").replace(char::is_whitespace, " "))

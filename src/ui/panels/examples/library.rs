@@ -2,10 +2,10 @@
 
 use crate::i18n::say;
 use crate::raft::Rule;
-use crate::sim::{LinkPreset, Options, Setup};
-use crate::timeline::Document;
-use crate::ui::acts::{SEAS, Sea};
+use crate::sim::{LinkPreset, Setup, SimOptions};
+use crate::timeline::RunDocument;
 use crate::ui::browser::fetch;
+use crate::ui::commands::{FAULT_PRESETS, FaultPreset};
 
 /// The seed for the examples of link failures, and for thumbnails.
 pub const SEED: u64 = 7;
@@ -13,89 +13,91 @@ pub const SEED: u64 = 7;
 pub const ELECTED_US: u64 = 400_000;
 
 /// Where an example's run comes from.
-pub enum Opens {
+pub enum ExampleSource {
     /// A stored run with a caption for each step, such as a figure of the paper.
     Figure,
     /// The recording that shows what breaks without this rule.
-    Without(Rule),
+    RuleOff(Rule),
     /// A reported bug: its source, the rule that it violated, and the recording of a run without that rule.
-    Reported(&'static str, Rule, &'static str),
+    BugReport(&'static str, Rule, &'static str),
     /// A bug report whose scenario a stored run shows with all rules on.
-    Retold(&'static str),
+    ReportScenario(&'static str),
     /// An initial state in the log shorthand, such as `S1:L3 113`.
     State(&'static str),
     /// A pattern of link failures, applied once five servers have a leader.
     Links(LinkPreset),
     /// A fault preset, and the interval between a client's writes in milliseconds.
-    Sea(&'static Sea, u64),
+    FaultPreset(&'static FaultPreset, u64),
 }
 
 /// An example's name, which selects its title and description in the catalogue, and its source.
-pub type Example = (&'static str, Opens);
+pub type NamedExample = (&'static str, ExampleSource);
 
 /// The examples, in named groups.
-pub const GROUPS: [(&str, &[Example]); 6] = [
+pub const GROUPS: [(&str, &[NamedExample]); 6] = [
     (
         "paper",
         &[
             (
                 "figure-6",
-                Opens::State("S1:L3 11123333 c7 / S2:F3 11123 / S3:F3 11123333 / S4:F3 11 / S5:F3 1112333"),
+                ExampleSource::State(
+                    "S1:L3 11123333 c7 / S2:F3 11123 / S3:F3 11123333 / S4:F3 11 / S5:F3 1112333",
+                ),
             ),
-            ("figure-7", Opens::Figure),
-            ("figure-8", Opens::Figure),
-            ("figure-8-broken", Opens::Without(Rule::CommitOnlyCurrentTerm)),
-            ("figure-10", Opens::Without(Rule::JointPhase)),
-            ("joint-consensus", Opens::Figure),
-            ("snapshot", Opens::Figure),
+            ("figure-7", ExampleSource::Figure),
+            ("figure-8", ExampleSource::Figure),
+            ("figure-8-broken", ExampleSource::RuleOff(Rule::CommitOnlyCurrentTerm)),
+            ("figure-10", ExampleSource::RuleOff(Rule::JointPhase)),
+            ("joint-consensus", ExampleSource::Figure),
+            ("snapshot", ExampleSource::Figure),
             (
                 "who-can-win",
-                Opens::State("S1:F4 1122224 / S2:F4 1113 / S3:F4 11222 / S4:F4 1 / S5:F4 112222"),
+                ExampleSource::State("S1:F4 1122224 / S2:F4 1113 / S3:F4 11222 / S4:F4 1 / S5:F4 112222"),
             ),
         ],
     ),
     (
         "surprises",
         &[
-            ("split-vote", Opens::Figure),
-            ("two-leaders", Opens::Figure),
-            ("old-leader-reads", Opens::Without(Rule::ReadConfirmed)),
-            ("lease-drift", Opens::Without(Rule::LeaseBoundedByDrift)),
-            ("double-vote", Opens::Without(Rule::VoteSurvivesCrash)),
-            ("reply-too-early", Opens::Without(Rule::ReplyAfterFsync)),
-            ("applied-twice", Opens::Without(Rule::Sessions)),
-            ("removed-server", Opens::Without(Rule::Stickiness)),
-            ("slow-disk", Opens::Figure),
+            ("split-vote", ExampleSource::Figure),
+            ("two-leaders", ExampleSource::Figure),
+            ("old-leader-reads", ExampleSource::RuleOff(Rule::ReadConfirmed)),
+            ("lease-drift", ExampleSource::RuleOff(Rule::LeaseBoundedByDrift)),
+            ("double-vote", ExampleSource::RuleOff(Rule::VoteSurvivesCrash)),
+            ("reply-too-early", ExampleSource::RuleOff(Rule::ReplyAfterFsync)),
+            ("applied-twice", ExampleSource::RuleOff(Rule::Sessions)),
+            ("removed-server", ExampleSource::RuleOff(Rule::Stickiness)),
+            ("slow-disk", ExampleSource::Figure),
         ],
     ),
     (
         "field",
         &[
-            ("bug-2015", Opens::Without(Rule::ChangeAfterOwnTermCommit)),
-            ("cloudflare-2020", Opens::Figure),
-            ("one-way", Opens::Links(LinkPreset::OneWay)),
-            ("quorum-loss", Opens::Links(LinkPreset::QuorumLoss)),
-            ("constrained-election", Opens::Links(LinkPreset::ConstrainedElection)),
-            ("chained", Opens::Links(LinkPreset::Chained)),
+            ("bug-2015", ExampleSource::RuleOff(Rule::ChangeAfterOwnTermCommit)),
+            ("cloudflare-2020", ExampleSource::Figure),
+            ("one-way", ExampleSource::Links(LinkPreset::OneWay)),
+            ("quorum-loss", ExampleSource::Links(LinkPreset::QuorumLoss)),
+            ("constrained-election", ExampleSource::Links(LinkPreset::ConstrainedElection)),
+            ("chained", ExampleSource::Links(LinkPreset::Chained)),
         ],
     ),
     (
         "systems",
         &[
-            ("bootstrap", Opens::Figure),
-            ("unanimous-start", Opens::Figure),
-            ("silent-refusal", Opens::Figure),
-            ("stand-after-loss", Opens::Figure),
-            ("no-noop", Opens::Figure),
+            ("bootstrap", ExampleSource::Figure),
+            ("unanimous-start", ExampleSource::Figure),
+            ("silent-refusal", ExampleSource::Figure),
+            ("stand-after-loss", ExampleSource::Figure),
+            ("no-noop", ExampleSource::Figure),
         ],
     ),
     (
         "seas",
         &[
-            ("calm", Opens::Sea(&SEAS[0], 300)),
-            ("swell", Opens::Sea(&SEAS[1], 300)),
-            ("storm", Opens::Sea(&SEAS[2], 300)),
-            ("nightmare", Opens::Sea(&SEAS[3], 200)),
+            ("calm", ExampleSource::FaultPreset(&FAULT_PRESETS[0], 300)),
+            ("swell", ExampleSource::FaultPreset(&FAULT_PRESETS[1], 300)),
+            ("storm", ExampleSource::FaultPreset(&FAULT_PRESETS[2], 300)),
+            ("nightmare", ExampleSource::FaultPreset(&FAULT_PRESETS[3], 200)),
         ],
     ),
     (
@@ -103,25 +105,43 @@ pub const GROUPS: [(&str, &[Example]); 6] = [
         &[
             (
                 "camunda-5356",
-                Opens::Reported("camunda/camunda#5356", Rule::VoteKeptWithinTerm, "voteKeptWithinTerm.heard"),
+                ExampleSource::BugReport(
+                    "camunda/camunda#5356",
+                    Rule::VoteKeptWithinTerm,
+                    "voteKeptWithinTerm.heard",
+                ),
             ),
             (
                 "hazelcast-16643",
-                Opens::Reported("hazelcast/hazelcast#16643", Rule::VoteKeptWithinTerm, "voteKeptWithinTerm"),
+                ExampleSource::BugReport(
+                    "hazelcast/hazelcast#16643",
+                    Rule::VoteKeptWithinTerm,
+                    "voteKeptWithinTerm",
+                ),
             ),
-            ("raft-47", Opens::Reported("willemt/raft#47", Rule::TermAndVoteTogether, "termAndVoteTogether")),
+            (
+                "raft-47",
+                ExampleSource::BugReport("willemt/raft#47", Rule::TermAndVoteTogether, "termAndVoteTogether"),
+            ),
             (
                 "coyote-8",
-                Opens::Reported("microsoft/coyote-samples#8", Rule::CountVotesOnce, "countVotesOnce"),
+                ExampleSource::BugReport(
+                    "microsoft/coyote-samples#8",
+                    Rule::CountVotesOnce,
+                    "countVotesOnce",
+                ),
             ),
             (
                 "copycat-265",
-                Opens::Reported("atomix/copycat#265", Rule::CommitUpToLastNew, "commitUpToLastNew"),
+                ExampleSource::BugReport("atomix/copycat#265", Rule::CommitUpToLastNew, "commitUpToLastNew"),
             ),
-            ("ratis-1519", Opens::Reported("apache/ratis#1519", Rule::MatchFromRequest, "matchFromRequest")),
+            (
+                "ratis-1519",
+                ExampleSource::BugReport("apache/ratis#1519", Rule::MatchFromRequest, "matchFromRequest"),
+            ),
             (
                 "c5-263",
-                Opens::Reported(
+                ExampleSource::BugReport(
                     "cloud-software-foundation/c5#263",
                     Rule::ReplyAfterFsync,
                     "replyAfterFsync.heartbeat",
@@ -129,7 +149,7 @@ pub const GROUPS: [(&str, &[Example]); 6] = [
             ),
             (
                 "openraft-1125",
-                Opens::Reported(
+                ExampleSource::BugReport(
                     "databendlabs/openraft#1125",
                     Rule::LeaderCountsSelfWhenDurable,
                     "leaderCountsSelfWhenDurable",
@@ -137,46 +157,57 @@ pub const GROUPS: [(&str, &[Example]); 6] = [
             ),
             (
                 "etcd-7331",
-                Opens::Reported("etcd-io/etcd#7331", Rule::ReadAfterOwnTermCommit, "readAfterOwnTermCommit"),
+                ExampleSource::BugReport(
+                    "etcd-io/etcd#7331",
+                    Rule::ReadAfterOwnTermCommit,
+                    "readAfterOwnTermCommit",
+                ),
             ),
             (
                 "openraft-1749",
-                Opens::Reported(
+                ExampleSource::BugReport(
                     "databendlabs/openraft#1749",
                     Rule::LeaseGivenUpOnTransfer,
                     "leaseGivenUpOnTransfer",
                 ),
             ),
-            ("d-engine-381", Opens::Reported("deventlab/d-engine#381", Rule::ReadConfirmed, "readConfirmed")),
+            (
+                "d-engine-381",
+                ExampleSource::BugReport("deventlab/d-engine#381", Rule::ReadConfirmed, "readConfirmed"),
+            ),
             (
                 "nuraft-134",
-                Opens::Reported("ClickHouse/NuRaft#134", Rule::PreVoteLogUpToDate, "preVoteLogUpToDate"),
+                ExampleSource::BugReport(
+                    "ClickHouse/NuRaft#134",
+                    Rule::PreVoteLogUpToDate,
+                    "preVoteLogUpToDate",
+                ),
             ),
-            ("etcd-15247", Opens::Retold("etcd-io/etcd#15247")),
-            ("ratis-130", Opens::Retold("apache/ratis#130")),
-            ("willemt-116", Opens::Retold("willemt/raft#116")),
-            ("cubefs-2428", Opens::Retold("cubefs/cubefs#2428")),
-            ("d-engine-340", Opens::Retold("deventlab/d-engine#340")),
-            ("hashicorp-512", Opens::Retold("hashicorp/raft#512")),
-            ("dragonboat-223", Opens::Retold("lni/dragonboat#223")),
-            ("swarmkit-963", Opens::Retold("moby/swarmkit#963")),
-            ("redpanda-19966", Opens::Retold("redpanda-data/redpanda#19966")),
-            ("arcadedb-4081", Opens::Retold("ArcadeData/arcadedb#4081")),
-            ("scylladb-30936", Opens::Retold("scylladb/scylladb#30936")),
-            ("openraft-1795", Opens::Retold("databendlabs/openraft#1795")),
+            ("etcd-15247", ExampleSource::ReportScenario("etcd-io/etcd#15247")),
+            ("ratis-130", ExampleSource::ReportScenario("apache/ratis#130")),
+            ("willemt-116", ExampleSource::ReportScenario("willemt/raft#116")),
+            ("cubefs-2428", ExampleSource::ReportScenario("cubefs/cubefs#2428")),
+            ("d-engine-340", ExampleSource::ReportScenario("deventlab/d-engine#340")),
+            ("hashicorp-512", ExampleSource::ReportScenario("hashicorp/raft#512")),
+            ("dragonboat-223", ExampleSource::ReportScenario("lni/dragonboat#223")),
+            ("swarmkit-963", ExampleSource::ReportScenario("moby/swarmkit#963")),
+            ("redpanda-19966", ExampleSource::ReportScenario("redpanda-data/redpanda#19966")),
+            ("arcadedb-4081", ExampleSource::ReportScenario("ArcadeData/arcadedb#4081")),
+            ("scylladb-30936", ExampleSource::ReportScenario("scylladb/scylladb#30936")),
+            ("openraft-1795", ExampleSource::ReportScenario("databendlabs/openraft#1795")),
         ],
     ),
 ];
 
 /// All examples, group by group.
-pub fn all() -> impl Iterator<Item = &'static Example> {
+pub fn all() -> impl Iterator<Item = &'static NamedExample> {
     GROUPS.iter().flat_map(|(_, examples)| examples.iter())
 }
 
 /// Fetches a figure's stored run, and translates its title and captions.
-pub async fn figure(name: &'static str) -> Result<Document, String> {
+pub async fn figure(name: &'static str) -> Result<RunDocument, String> {
     let text = fetch::text(&format!("figures/{name}.json")).await?;
-    let mut document = Document::from_text(&text).map_err(|error| error.to_string())?;
+    let mut document = RunDocument::from_text(&text).map_err(|error| error.to_string())?;
 
     document.name = say!("panel-example", name).into();
     for branch in &mut document.branches {
@@ -190,8 +221,8 @@ pub async fn figure(name: &'static str) -> Result<Document, String> {
 
 /// Returns five servers with a fault preset's network and disks, and a client that writes every `every_ms`
 /// milliseconds.
-pub fn at_sea(sea: &Sea, every_ms: u64) -> Setup {
-    let options = sea.options(&Options { workload_every_us: every_ms * 1000, ..Options::default() });
+pub fn fault_preset_setup(sea: &FaultPreset, every_ms: u64) -> Setup {
+    let options = sea.options(&SimOptions { workload_every_us: every_ms * 1000, ..SimOptions::default() });
     Setup { options, ..Setup::new(5, 1) }
 }
 
@@ -215,7 +246,7 @@ mod tests {
     #[test]
     fn every_state_of_an_example_is_one_that_raft_reaches() {
         for (name, opens) in all() {
-            let Opens::State(text) = opens else { continue };
+            let ExampleSource::State(text) = opens else { continue };
             let states = notation::parse(text).unwrap();
             assert!(notation::objections(&states).is_empty(), "{name}: {:?}", notation::objections(&states));
         }
@@ -225,14 +256,14 @@ mod tests {
     fn every_recording_of_an_example_is_there() {
         for (name, opens) in all() {
             let recording = match opens {
-                Opens::Without(rule) => rule.name(),
-                Opens::Reported(_, rule, recording) => {
+                ExampleSource::RuleOff(rule) => rule.name(),
+                ExampleSource::BugReport(_, rule, recording) => {
                     assert!(recording.starts_with(rule.name()), "{name}");
                     recording
                 }
-                Opens::Figure | Opens::Retold(_) => {
+                ExampleSource::Figure | ExampleSource::ReportScenario(_) => {
                     let text = format!("{}/static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
-                    let document = Document::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
+                    let document = RunDocument::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
                     for caption in document.branches.iter().flat_map(|branch| &branch.captions) {
                         let part = say!("panel-figure-part", part = caption.text.as_str()).to_string();
                         assert!(part.starts_with('('), "{name}: {part}");

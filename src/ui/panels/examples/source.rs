@@ -1,10 +1,10 @@
 //! Runs an example in the background to lay out its thumbnail.
 
-use super::library::{ELECTED_US, Opens, SEED, at_sea, figure};
-use crate::layout::tape::{Measure, Picture, Window};
+use super::library::{ELECTED_US, ExampleSource, SEED, fault_preset_setup, figure};
+use crate::layout::term_history::{AxisUnit, TermHistoryPicture, VisibleRange};
 use crate::raft::Rule;
 use crate::sim::{Action, Seed, Setup, notation};
-use crate::timeline::{Actor, Document, EVENTS_MAX, Start, Target, Timeline};
+use crate::timeline::{EVENTS_MAX, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
 use crate::ui::panels::rules_panel;
 
 /// The simulated time that the thumbnail of an open-ended example covers.
@@ -12,44 +12,47 @@ const SHOWN_US: u64 = 3_000_000;
 
 /// Lays out an example's term history, `width` pixels wide. `None` if its recording can't be fetched or
 /// replayed.
-pub async fn picture(name: &'static str, opens: &Opens, width: f64) -> Option<Picture> {
+pub async fn picture(name: &'static str, opens: &ExampleSource, width: f64) -> Option<TermHistoryPicture> {
     let timeline = run(name, opens).await?;
     let end = timeline.events_known() as f64;
     // The axis counts events, since no time passes in manual examples.
-    let window = Window::whole(Measure::Events, end, width);
-    Some(Picture::of(timeline.tape(), &window, end))
+    let window = VisibleRange::whole(AxisUnit::Events, end, width);
+    Some(TermHistoryPicture::of(timeline.term_history(), &window, end))
 }
 
 /// Runs an example to its end.
-async fn run(name: &'static str, opens: &Opens) -> Option<Timeline> {
+async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
     let without = async |recording: &str| rules_panel::recording(&format!("{recording}.json")).await.ok();
     let document = match opens {
-        Opens::Figure | Opens::Retold(_) => figure(name).await.ok()?,
-        Opens::Without(rule) => Document::of(without(Rule::name(*rule)).await?),
-        Opens::Reported(_, _, recording) => Document::of(without(recording).await?),
-        Opens::State(text) => {
+        ExampleSource::Figure | ExampleSource::ReportScenario(_) => figure(name).await.ok()?,
+        ExampleSource::RuleOff(rule) => RunDocument::of(without(Rule::name(*rule)).await?),
+        ExampleSource::BugReport(_, _, recording) => RunDocument::of(without(recording).await?),
+        ExampleSource::State(text) => {
             let servers = notation::parse(text).ok()?.len() as u8;
             let mut timeline =
-                Timeline::new(&Setup::new(servers, SEED), Start::State((*text).into())).ok()?;
+                Timeline::new(&Setup::new(servers, SEED), StartState::State((*text).into())).ok()?;
             timeline.run_until(ELECTED_US);
             return Some(timeline);
         }
-        Opens::Sea(sea, every_ms) => {
-            let setup = Setup { seed: Seed(SEED), ..at_sea(sea, *every_ms) };
-            return live(&setup, sea.schedules());
+        ExampleSource::FaultPreset(sea, every_ms) => {
+            let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(sea, *every_ms) };
+            return run_with_actions(&setup, sea.schedules());
         }
-        Opens::Links(preset) => {
-            return live(&Setup::new(5, SEED), [Action::LinkPreset { preset: *preset }].into_iter());
+        ExampleSource::Links(preset) => {
+            return run_with_actions(
+                &Setup::new(5, SEED),
+                [Action::LinkPreset { preset: *preset }].into_iter(),
+            );
         }
     };
 
     let mut timeline = Timeline::open(&document).ok()?;
-    timeline.seek(Target::End, EVENTS_MAX).then_some(timeline)
+    timeline.seek(SeekTarget::End, EVENTS_MAX).then_some(timeline)
 }
 
 /// Runs a cluster until it has a leader, applies `actions`, and continues for the thumbnail's duration.
-fn live(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
-    let mut timeline = Timeline::new(setup, Start::Empty).ok()?;
+fn run_with_actions(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option<Timeline> {
+    let mut timeline = Timeline::new(setup, StartState::Empty).ok()?;
     timeline.run_until(ELECTED_US);
     for action in actions {
         timeline.act(action).ok()?;
@@ -67,9 +70,9 @@ mod tests {
     #[test]
     fn raft_keeps_its_promises_in_every_sea_and_goes_on() {
         for (name, opens) in all() {
-            let Opens::Sea(sea, every_ms) = opens else { continue };
+            let ExampleSource::FaultPreset(sea, every_ms) = opens else { continue };
             assert_eq!(sea.name, *name);
-            let mut run = Run::new(&at_sea(sea, *every_ms)).unwrap();
+            let mut run = Run::new(&fault_preset_setup(sea, *every_ms)).unwrap();
             run.run_until(ELECTED_US);
             for action in sea.schedules() {
                 assert_eq!(run.act(action).err(), None, "{name}");

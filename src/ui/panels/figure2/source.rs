@@ -5,15 +5,15 @@ use crate::learn::figure2::part_of;
 use crate::raft::Rule;
 use crate::sim::{Event, EventId};
 use crate::timeline::Run;
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 use std::collections::VecDeque;
 
 /// The number of recent decisions shown for each rule.
-const SHOWN: usize = 3;
+const RECENT_DECISIONS: usize = 3;
 
 /// The statistics of one rule's decisions.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Line {
+pub struct RuleDecisionCount {
     pub decided: u32,
     /// The number of decisions whose outcome depended on the rule being on.
     pub mattered: u32,
@@ -23,13 +23,13 @@ pub struct Line {
 
 /// The statistics of all rules, up to some event of a branch.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Decided {
+pub struct RuleDecisionCounts {
     /// Which run, and which branch of it.
     of: (u64, String),
     /// The number of events counted so far.
     events: u64,
     /// Indexed by rule number.
-    pub lines: Vec<Line>,
+    pub lines: Vec<RuleDecisionCount>,
     /// The last event in which any rule was applied.
     pub last: Option<EventId>,
     /// The last event whose outcome depended on a rule of Figure 2.
@@ -37,18 +37,23 @@ pub struct Decided {
 }
 
 /// Adds the events that `known` has not counted yet, and returns the updated statistics.
-pub fn decided(tank: &Tank, known: &mut Decided) -> Decided {
-    let of = (tank.generation(), tank.look(|timeline| format!("{:?}", timeline.branch().id())));
+pub fn count_decisions(run_store: &RunStore, known: &mut RuleDecisionCounts) -> RuleDecisionCounts {
+    let of =
+        (run_store.generation(), run_store.with_timeline(|timeline| format!("{:?}", timeline.branch().id())));
 
-    tank.with(|run| known.follow(of, run));
+    run_store.with_run(|run| known.update(of, run));
     known.clone()
 }
 
-impl Decided {
-    fn follow(&mut self, of: (u64, String), run: &Run) {
+impl RuleDecisionCounts {
+    fn update(&mut self, of: (u64, String), run: &Run) {
         let events = run.world().events();
         if self.of != of || events < self.events {
-            *self = Decided { of, lines: vec![Line::default(); Rule::ALL.len()], ..Decided::default() };
+            *self = RuleDecisionCounts {
+                of,
+                lines: vec![RuleDecisionCount::default(); Rule::ALL.len()],
+                ..RuleDecisionCounts::default()
+            };
         }
 
         let from = run.events().partition_point(|event| event.id.0 < self.events);
@@ -64,7 +69,7 @@ impl Decided {
             if line.last.back() != Some(&event.id) {
                 line.last.push_back(event.id);
             }
-            if line.last.len() > SHOWN {
+            if line.last.len() > RECENT_DECISIONS {
                 line.last.pop_front();
             }
             self.last = Some(event.id);

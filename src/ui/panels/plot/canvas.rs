@@ -1,17 +1,17 @@
 //! Draws a plot's curves and selected point, and handles pointer and keyboard input.
 
 use super::cursor::move_by_key;
-use crate::explore::measure::{Plot, PlotPoint};
+use crate::explore::measure::{CumulativePlot, PlotPoint};
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_element};
-use crate::ui::browser::resized::Resized;
+use crate::ui::browser::resize_observer::ResizeListener;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct PlotCanvasProps {
-    pub plot: Rc<Plot>,
+    pub plot: Rc<CumulativePlot>,
     pub selected: Option<PlotPoint>,
     pub on_resize: Callback<(f64, f64)>,
     pub on_select: Callback<PlotPoint>,
@@ -26,7 +26,7 @@ pub fn PlotCanvas(
         (),
         clone!([on_resize], move |element: Element| {
             let measured = element.clone();
-            Resized::watch(&element, move || {
+            ResizeListener::watch(&element, move || {
                 // A hidden plot keeps its size.
                 if measured.client_width() > 0 {
                     on_resize.emit((measured.client_width().into(), measured.client_height().into()));

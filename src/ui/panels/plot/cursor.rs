@@ -1,19 +1,19 @@
 //! The selected point of a plot, and how keys move it.
 
-use crate::explore::measure::{Plot, PlotPoint, Statistic};
+use crate::explore::measure::{CumulativePlot, PlotPoint, RankStatistic};
 
 /// The point that is selected until the user picks one: the worst trial of a curve.
-pub fn select_worst(plot: &Plot, curve: Option<usize>) -> Option<PlotPoint> {
+pub fn select_worst(plot: &CumulativePlot, curve: Option<usize>) -> Option<PlotPoint> {
     let worst_curve = || {
         let begun = plot.distributions().iter().enumerate().filter(|(_, it)| it.count() > 0);
-        begun.max_by_key(|(_, it)| it.badness(Statistic::Worst)).map(|(curve, _)| curve)
+        begun.max_by_key(|(_, it)| it.badness(RankStatistic::Worst)).map(|(curve, _)| curve)
     };
-    plot.find(curve.or_else(worst_curve)?, Statistic::Worst)
+    plot.find(curve.or_else(worst_curve)?, RankStatistic::Worst)
 }
 
 /// Returns the point that a key selects. Left and right move by a hundredth of the trials, or by one with
 /// Shift.
-pub fn move_by_key(plot: &Plot, from: PlotPoint, key: &str, is_fine: bool) -> Option<PlotPoint> {
+pub fn move_by_key(plot: &CumulativePlot, from: PlotPoint, key: &str, is_fine: bool) -> Option<PlotPoint> {
     let counts: Vec<usize> = plot.distributions().iter().map(|it| it.count()).collect();
     let (PlotPoint { curve, rank, .. }, curves) = (from, counts.len());
     let step = if is_fine { 1 } else { (counts[curve] / 100).max(1) };

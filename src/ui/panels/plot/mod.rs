@@ -8,14 +8,14 @@ mod table;
 
 pub use store::use_results;
 
-use crate::explore::measure::{Plot, PlotPoint, Results, TrialRun};
-use crate::i18n::{Said, say};
+use crate::explore::measure::{CumulativePlot, ExperimentResults, PlotPoint, TrialRun};
+use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::hooks::clone;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_store};
+use crate::ui::state::hooks::{use_page, use_store};
 use crate::ui::state::store::StoreRef;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
 use canvas::PlotCanvas;
 use std::rc::Rc;
 use store::MeasureStore;
@@ -26,11 +26,11 @@ const SLIDER_STEPS_MAX: u32 = 300;
 
 #[derive(PartialEq, Properties)]
 pub struct PlotPanelProps {
-    pub results: Rc<Results>,
+    pub results: Rc<ExperimentResults>,
     /// Called with each new value while the slider moves.
     pub on_slide: Callback<String>,
     /// Called with the run and the description of a point that the user opens.
-    pub on_open: Callback<(TrialRun, Said)>,
+    pub on_open: Callback<(TrialRun, LocalizedText)>,
 }
 
 #[component]
@@ -39,7 +39,7 @@ pub fn PlotPanel(PlotPanelProps { results, on_slide, on_open }: &PlotPanelProps)
     let store = use_store(page.store::<MeasureStore>());
     let size = use_state_eq(|| (640.0, 320.0));
     let plot = use_memo((Rc::clone(results), *size), |(results, (width, height))| {
-        Plot::new(results, *width, *height)
+        CumulativePlot::new(results, *width, *height)
     });
 
     let picked = use_state_eq(|| None);
@@ -84,7 +84,7 @@ pub fn PlotPanel(PlotPanelProps { results, on_slide, on_open }: &PlotPanelProps)
     }
 }
 
-fn draw_slider(results: &Results, on_slide: &Callback<String>) -> Html {
+fn draw_slider(results: &ExperimentResults, on_slide: &Callback<String>) -> Html {
     let Some((slider, [name, value])) = results.experiment().slider().zip(results.slider_label()) else {
         return Html::default();
     };
@@ -102,7 +102,7 @@ fn draw_slider(results: &Results, on_slide: &Callback<String>) -> Html {
     }
 }
 
-fn draw_progress(results: &Results, store: &StoreRef<MeasureStore>) -> Html {
+fn draw_progress(results: &ExperimentResults, store: &StoreRef<MeasureStore>) -> Html {
     let ((done, all), is_stopped) = (results.progress(), store.read().is_stopped);
     let label = if is_stopped { say!("measure-resume") } else { say!("measure-stop") };
     html! {

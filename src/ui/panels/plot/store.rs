@@ -1,21 +1,21 @@
 //! The results of the last experiment, and the worker that fills them in.
 
-use crate::explore::measure::{Experiment, Results, TrialSetting};
+use crate::explore::measure::{Experiment, ExperimentResults, TrialSetting};
 use crate::i18n::say;
-use crate::ui::state::context::{use_page, use_store};
-use crate::ui::state::page::ScreenStore;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::JobUpdate;
+use crate::ui::jobs::worker::WorkerHandle;
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::ScreenStore;
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::store::storage::KeyStorage;
-use crate::ui::work::jobs::Job;
-use crate::ui::work::news::News;
-use crate::ui::work::worker::WorkerHandle;
+use crate::ui::state::store::storage::KeyValueStorage;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The results outlive the plot, so that Back shows them at once.
 #[derive(Default)]
 pub struct MeasureStore {
-    results: Option<Rc<Results>>,
+    results: Option<Rc<ExperimentResults>>,
     /// Whether the user has stopped the trials, or the worker has failed.
     pub is_stopped: bool,
     pub failure: Option<String>,
@@ -27,18 +27,18 @@ pub struct MeasureStore {
 }
 
 impl ScreenStore for MeasureStore {
-    fn load(_: KeyStorage) -> MeasureStore {
+    fn load(_: KeyValueStorage) -> MeasureStore {
         MeasureStore::default()
     }
 }
 
 impl MeasureStore {
     /// The results of an experiment, as far as they are known.
-    fn results_of(&self, experiment: &Experiment) -> Rc<Results> {
+    fn results_of(&self, experiment: &Experiment) -> Rc<ExperimentResults> {
         match &self.results {
             Some(known) if known.experiment() == experiment => Rc::clone(known),
             Some(known) => Rc::new(known.reused_for(experiment.clone())),
-            None => Rc::new(Results::new(experiment.clone())),
+            None => Rc::new(ExperimentResults::new(experiment.clone())),
         }
     }
 
@@ -49,7 +49,7 @@ impl MeasureStore {
     }
 
     /// The next batch, unless one is under way. The curves that lack trials take turns.
-    fn begin_batch(&mut self) -> Option<Job> {
+    fn begin_batch(&mut self) -> Option<WorkerJob> {
         let results = self.results.as_ref().filter(|_| self.batch.is_none() && !self.is_stopped)?;
         let (experiment, count) = (results.experiment(), results.curves().len());
         let known = |curve: usize| results.curves()[curve].values().len() as u32;
@@ -58,16 +58,18 @@ impl MeasureStore {
 
         self.turn = curve + 1;
         self.batch = Some((experiment.settings()[curve].clone(), experiment.seed(known(curve))));
-        Some(Job::Measure(experiment.text(), curve, known(curve)))
+        Some(WorkerJob::Measure(experiment.text(), curve, known(curve)))
     }
 
     /// Stores a batch's results, unless the slider has moved away from its setting meanwhile.
-    fn end_batch(&mut self, news: News) {
+    fn end_batch(&mut self, news: JobUpdate) {
         match (news, self.batch.take(), &mut self.results) {
-            (News::Measured(values), Some((setting, seed)), Some(results)) => {
+            (JobUpdate::Measured(values), Some((setting, seed)), Some(results)) => {
                 Rc::make_mut(results).add(&setting, seed, &values);
             }
-            (News::Failed(why), ..) => (self.is_stopped, self.failure, self.worker) = (true, Some(why), None),
+            (JobUpdate::Failed(why), ..) => {
+                (self.is_stopped, self.failure, self.worker) = (true, Some(why), None)
+            }
             _ => {}
         }
     }
@@ -78,7 +80,9 @@ fn request_batch(store: &StoreRef<MeasureStore>) {
     let worker = store.read().worker.clone();
     match worker.map(|worker| worker.send(&job)) {
         Some(Ok(())) => {}
-        Some(Err(_)) => store.update(|store| store.end_batch(News::Failed(say!("run-no-worker").into()))),
+        Some(Err(_)) => {
+            store.update(|store| store.end_batch(JobUpdate::Failed(say!("run-no-worker").into())))
+        }
         None => {
             let receiver = Rc::downgrade(store);
             let report = move |news| {
@@ -100,7 +104,7 @@ pub fn set_stopped(store: &StoreRef<MeasureStore>, is_stopped: bool) {
 
 /// Measures an experiment while the component lives, and returns its results so far.
 #[hook]
-pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<Results>> {
+pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<ExperimentResults>> {
     let page = use_page();
     let store = use_store(page.store::<MeasureStore>());
     let results = experiment.as_ref().map(|experiment| store.read().results_of(experiment));
@@ -121,11 +125,11 @@ pub fn use_results(experiment: Option<Rc<Experiment>>) -> Option<Rc<Results>> {
 mod tests {
     use super::*;
 
-    fn answer(store: &mut MeasureStore, job: Option<Job>) -> usize {
-        let Some(Job::Measure(text, curve, first)) = job else { panic!("no batch") };
+    fn answer(store: &mut MeasureStore, job: Option<WorkerJob>) -> usize {
+        let Some(WorkerJob::Measure(text, curve, first)) = job else { panic!("no batch") };
         let experiment = Experiment::parse(&text).unwrap();
         let measure = |trial| experiment.settings()[curve].measure(experiment.seed(trial));
-        store.end_batch(News::Measured((first..first + 2).map(measure).collect()));
+        store.end_batch(JobUpdate::Measured((first..first + 2).map(measure).collect()));
         curve
     }
 
@@ -145,7 +149,7 @@ mod tests {
             order.push(answer(&mut store, job));
         }
         assert_eq!(order, [1, 0, 1, 0]);
-        assert_eq!(*store.results_of(&moved), Results::new(moved.clone()).complete(1, |_| true));
+        assert_eq!(*store.results_of(&moved), ExperimentResults::new(moved.clone()).complete(1, |_| true));
         assert_eq!(store.results_of(&first).progress(), (4, 8), "the fixed curve is kept");
     }
 }

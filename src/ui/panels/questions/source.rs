@@ -1,60 +1,63 @@
 //! Reads the available questions and their answers from the run.
 
-use crate::questions::{Answer, Asked, about_server};
+use crate::questions::{QuestionAnswer, QuestionAtEvent, about_server};
 use crate::raft::{RoleName, ServerId, Term};
 use crate::sim::{EventId, Server};
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;
 
 /// The state on which a server's questions depend. It is cheap to read, unlike the questions.
 #[derive(PartialEq)]
-pub struct Standing {
+pub struct ServerQuestionsCacheKey {
     generation: u64,
     /// Whether the server is up, and its role, term and known leader.
     server: Option<(bool, RoleName, Term, Option<ServerId>)>,
 }
 
-pub fn standing(tank: &Tank, id: ServerId) -> Standing {
-    let brief = tank.with(|run| run.world().server(id).map(Server::brief));
-    Standing { generation: tank.generation(), server: brief.map(|it| (it.up, it.role, it.term, it.leader)) }
+pub fn cache_key(run_store: &RunStore, id: ServerId) -> ServerQuestionsCacheKey {
+    let brief = run_store.with_run(|run| run.world().server(id).map(Server::summary));
+    ServerQuestionsCacheKey {
+        generation: run_store.generation(),
+        server: brief.map(|it| (it.up, it.role, it.term, it.leader)),
+    }
 }
 
 /// Returns the questions that currently apply to a server.
-pub fn about(tank: &Tank, id: ServerId) -> Vec<Asked> {
-    tank.with(|run| about_server(run, id)).into_iter().map(Asked::from).collect()
+pub fn server_questions(run_store: &RunStore, id: ServerId) -> Vec<QuestionAtEvent> {
+    run_store.with_run(|run| about_server(run, id)).into_iter().map(QuestionAtEvent::from).collect()
 }
 
 /// An event's ID, time in microseconds, and description.
-pub type Told = (EventId, u64, String);
+pub type DescribedEvent = (EventId, u64, String);
 
 /// Describes those of `events` that the trace still has.
 #[must_use]
-pub fn tell(tank: &Tank, events: &[EventId]) -> Vec<Told> {
-    let known = events.iter().filter_map(|id| tank.event(*id));
-    known.map(|event| (event.id, event.at_us, tank.sentence(&event).text.to_string())).collect()
+pub fn describe_events(run_store: &RunStore, events: &[EventId]) -> Vec<DescribedEvent> {
+    let known = events.iter().filter_map(|id| run_store.event(*id));
+    known.map(|event| (event.id, event.at_us, run_store.sentence(&event).text.to_string())).collect()
 }
 
 /// An answer with the time at which it was computed. The run may advance while the user reads it.
 #[derive(Debug, PartialEq)]
-pub struct Given {
-    pub answer: Answer,
+pub struct TimestampedAnswer {
+    pub answer: QuestionAnswer,
     /// The number of events in the run when the answer was computed.
     pub events: u64,
     pub at_us: u64,
     /// The events that support the answer.
-    pub shown: Vec<Told>,
+    pub shown: Vec<DescribedEvent>,
 }
 
 /// The answer to a question, as of now.
-pub fn given(tank: &Tank, asked: Asked) -> Given {
-    let (answer, at_us) = tank.with(|run| (asked.answer(run), run.world().now_us()));
-    let shown = tell(tank, &answer.events[..answer.events.len().min(EVENTS_MAX)]);
-    Given { answer, events: events(tank), at_us, shown }
+pub fn answer_now(run_store: &RunStore, asked: QuestionAtEvent) -> TimestampedAnswer {
+    let (answer, at_us) = run_store.with_run(|run| (asked.answer(run), run.world().now_us()));
+    let shown = describe_events(run_store, &answer.events[..answer.events.len().min(EVENTS_MAX)]);
+    TimestampedAnswer { answer, events: event_count(run_store), at_us, shown }
 }
 
 /// How many events have happened.
-pub fn events(tank: &Tank) -> u64 {
-    tank.with(|run| run.world().events())
+pub fn event_count(run_store: &RunStore) -> u64 {
+    run_store.with_run(|run| run.world().events())
 }

@@ -1,15 +1,15 @@
 //! Captures the run for the share dialog.
 
-use crate::learn::own::OWN;
-use crate::timeline::Document;
-use crate::ui::runs::address;
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::Screen;
+use crate::learn::custom_lessons::OWN;
+use crate::timeline::RunDocument;
+use crate::ui::runs::address_bar;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 
 /// The run as it was when the share dialog opened.
-pub struct Shared {
+pub struct ShareableRun {
     /// The run with all its branches.
-    pub document: Document,
+    pub document: RunDocument,
     /// A short link to the current step, for a lesson or a built-in recording.
     pub step: Option<String>,
     /// The number of events up to the point being shown.
@@ -19,18 +19,18 @@ pub struct Shared {
 }
 
 /// Captures the current run and position.
-pub fn shared(page: &Page) -> Shared {
-    let tank = page.tank();
-    let (events, now_us) = tank.with(|run| (run.world().events(), run.world().now_us()));
-    Shared { document: tank.document(), step: short_link(page), events, now_us }
+pub fn shareable_run(page: &PageHandle) -> ShareableRun {
+    let run_store = page.run_store();
+    let (events, now_us) = run_store.with_run(|run| (run.world().events(), run.world().now_us()));
+    ShareableRun { document: run_store.document(), step: short_link(page), events, now_us }
 }
 
 /// The address of this step, if a lesson or one of the page's own recordings is shown.
-pub fn short_link(page: &Page) -> Option<String> {
-    if let Screen::Lesson(link) = &page.screen {
+pub fn short_link(page: &PageHandle) -> Option<String> {
+    if let ScreenRoute::Lesson(link) = &page.screen {
         // A lesson from a file exists only in this browser.
-        return (!link.name.starts_with(OWN)).then(|| address::with_query(&page.screen.address(false)));
+        return (!link.name.starts_with(OWN)).then(|| address_bar::with_query(&page.screen.address(false)));
     }
-    let view = page.tank().playback()?;
-    Some(address::with_query(&format!("?show={}&step={}", view.example?, view.done)))
+    let view = page.run_store().walkthrough()?;
+    Some(address_bar::with_query(&format!("?show={}&step={}", view.example?, view.done)))
 }

@@ -1,22 +1,22 @@
 //! Reads the run's states in shorthand.
 
 use crate::timeline::Run;
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 
 /// The state in which the run began, unless its servers began empty.
-pub fn starting_state(tank: &Tank) -> Option<String> {
+pub fn starting_state(run_store: &RunStore) -> Option<String> {
     // With user-written servers, the start holds their recorded replies instead of a state.
-    tank.with(|run| {
-        run.start().shorthand().filter(|_| run.world().guest_seats().is_empty()).map(String::from)
+    run_store.with_run(|run| {
+        run.start().shorthand().filter(|_| run.world().guest_ids().is_empty()).map(String::from)
     })
 }
 
 /// Returns the cluster's current state in shorthand.
-pub fn current_state(tank: &Tank) -> String {
-    tank.with(Run::shorthand)
+pub fn current_state(run_store: &RunStore) -> String {
+    run_store.with_run(Run::shorthand)
 }
 
 /// Whether the run has no actions, and no recording is being played.
-pub fn is_untouched(tank: &Tank) -> bool {
-    tank.playback().is_none() && tank.with(|run| run.actions().is_empty())
+pub fn is_untouched(run_store: &RunStore) -> bool {
+    run_store.walkthrough().is_none() && run_store.with_run(|run| run.actions().is_empty())
 }

@@ -1,33 +1,33 @@
 //! The panel with the space-time diagram. It uses a canvas, since there are thousands of marks. For
 //! accessibility, the arrow keys visit every event, and a text below describes it.
 
-mod board;
-mod easel;
+mod canvas;
 mod paint;
 mod pointer;
 mod source;
-mod tools;
+mod state;
+mod toolbar;
 
-use crate::i18n::{Arg, say};
-use crate::layout::diagram::{Step, svg, svg_size};
+use crate::i18n::{TextArgument, say};
+use crate::layout::diagram::{EntryPathStep, svg, svg_size};
 use crate::raft::{Index, Term};
 use crate::sim::EventId;
-use crate::timeline::Target;
+use crate::timeline::SeekTarget;
 use crate::ui::browser::clock::now_ms;
 use crate::ui::browser::dom;
 use crate::ui::browser::events::listen;
 use crate::ui::browser::hooks::clone;
-use crate::ui::browser::resized::Resized;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_tank, use_view};
-use crate::ui::state::page_state::Change;
-use crate::ui::state::tank::Selected;
-use crate::ui::state::tank::Tank;
-use board::{Cursor, Walk};
-use easel::Easel;
+use crate::ui::browser::resize_observer::ResizeListener;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::run_store::RunStore;
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::localized_html::IntoHtml;
+use canvas::DiagramCanvas;
 use gloo_timers::callback::Timeout;
-use pointer::use_fingers;
+use pointer::use_pointer_handler;
+use state::{CursorMove, DiagramCursor};
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -36,41 +36,41 @@ const ZOOM: f64 = 1.5;
 /// How far Page Up and Page Down scroll, as a fraction of the width.
 const PAGE: f64 = 0.8;
 /// The delay before a throttled reload of the events is retried, in milliseconds.
-const SOON_MS: u32 = 500;
+const RETRY_MS: u32 = 500;
 
 /// The currently open diagram, stored so that it can be exported.
 #[derive(Default)]
-struct OpenDiagram(Option<Easel>);
+struct OpenDiagram(Option<DiagramCanvas>);
 
 /// Returns the visible part of the diagram as a printable SVG, with its width and height. `None` if the
 /// diagram is closed.
-pub fn exported(tank: &Tank) -> Option<(String, f64, f64)> {
-    let easel = tank.store::<OpenDiagram>().read().0.clone()?;
-    Some(easel.look(|board| {
+pub fn export_svg(run_store: &RunStore) -> Option<(String, f64, f64)> {
+    let easel = run_store.store::<OpenDiagram>().read().0.clone()?;
+    Some(easel.read(|board| {
         let (width, height) = svg_size(&board.sheet);
-        (svg(&board.sheet, board.light.as_ref(), board.at_cursor()), width, height)
+        (svg(&board.sheet, board.highlight.as_ref(), board.at_cursor()), width, height)
     }))
 }
 
 /// The space-time diagram with its toolbar and descriptions.
 #[component]
-pub fn Diagram() -> Html {
-    let tank = use_tank();
+pub fn DiagramPanel() -> Html {
+    let run_store = use_run_store();
     let page = use_page();
     let canvas = use_node_ref();
     let update = use_force_update();
-    let easel = (*use_memo((), |()| Easel::new(canvas.clone(), update))).clone();
-    use_events(&easel, &tank);
+    let easel = (*use_memo((), |()| DiagramCanvas::new(canvas.clone(), update))).clone();
+    use_events(&easel, &run_store);
     let selected = use_view(source::selected_entry);
 
-    let fingers = use_fingers(&easel, &tank);
-    let onkeydown = keys(&easel, &tank);
+    let fingers = use_pointer_handler(&easel, &run_store);
+    let onkeydown = key_handler(&easel, &run_store);
     // A change of theme triggers a CSS transition of the canvas's colour. Repaint when it ends.
     let ontransitionend = clone!([easel], move |_: TransitionEvent| easel.repaint());
-    let ondblclick = clone!([easel, tank], move |_: MouseEvent| go_there(&easel, &tank));
-    let close = move |_: MouseEvent| page.dispatch(Change::Diagram(false));
+    let ondblclick = clone!([easel, run_store], move |_: MouseEvent| seek_to_cursor(&easel, &run_store));
+    let close = move |_: MouseEvent| page.dispatch(PageStateChange::Diagram(false));
 
-    let (events, first, lines, folded) = easel.look(|board| {
+    let (events, first, lines, folded) = easel.read(|board| {
         let diagram = &board.sheet.diagram;
         let folded = (0..board.sheet.bands().len()).filter(|&band| board.sheet.is_folded(band)).count();
         (
@@ -86,27 +86,27 @@ pub fn Diagram() -> Html {
             data-first={first.to_string()} data-lines={lines.to_string()} data-folded={folded.to_string()}>
             <header class="panel-head">
                 <h2>{ say!("diagram-name").into_html() }</h2>
-                { tools::stretch(&easel, &tank) }
+                { toolbar::draw_range_controls(&easel, &run_store) }
                 <button type="button" class="button icon" onclick={close} aria-label={say!("diagram-close").to_string()} title={say!("diagram-close-key").to_string()}>{ "✕" }</button>
             </header>
-            { tools::tools(&easel, &tank) }
+            { toolbar::draw_toolbar(&easel, &run_store) }
             <div class="diagram-sheet">
                 <canvas ref={canvas} class="diagram-canvas" tabindex="0" role="application" {onkeydown} {ontransitionend}
                     aria-label={say!("diagram-keys").to_string()}
                     aria-describedby="diagram-now" onpointerdown={fingers.clone()} onpointermove={fingers.clone()}
                     onpointerup={fingers.clone()} onpointercancel={fingers} {ondblclick} />
             </div>
-            { describe(&easel, &tank, *selected) }
+            { describe(&easel, &run_store, *selected) }
         </section>
     }
 }
 
 /// Subscribes the diagram to changes of the run, of the canvas's size, and to the mouse wheel.
 #[hook]
-fn use_events(easel: &Easel, tank: &Tank) {
-    use_effect_with((easel.clone(), tank.clone()), |(easel, tank)| {
-        let look = clone!([easel, tank], move || {
-            let (changed, soon) = easel.shift(|board| board.keep_up(&tank, now_ms()));
+fn use_events(easel: &DiagramCanvas, run_store: &RunStore) {
+    use_effect_with((easel.clone(), run_store.clone()), |(easel, run_store)| {
+        let look = clone!([easel, run_store], move || {
+            let (changed, soon) = easel.change_viewport(|board| board.sync_with_run(&run_store, now_ms()));
             if changed {
                 easel.change(|_| ());
             }
@@ -114,29 +114,29 @@ fn use_events(easel: &Easel, tank: &Tank) {
         });
         let pending = Cell::new(None);
         let watch =
-            move || pending.set(look().then(|| Timeout::new(SOON_MS, clone!([look], move || _ = look()))));
+            move || pending.set(look().then(|| Timeout::new(RETRY_MS, clone!([look], move || _ = look()))));
 
-        let open = tank.store::<OpenDiagram>();
+        let open = run_store.store::<OpenDiagram>();
         open.update(|open| open.0 = Some(easel.clone()));
         easel.measure();
         watch();
 
-        let subscription = tank.subscribe(watch);
+        let subscription = run_store.subscribe(watch);
         let listeners = easel.canvas().map(|canvas| {
             let wheel =
                 listen(&canvas, "wheel", clone!([easel], move |event| pointer::turn_wheel(&easel, event)));
-            (wheel, Resized::watch(&canvas, clone!([easel], move || easel.measure())))
+            (wheel, ResizeListener::watch(&canvas, clone!([easel], move || easel.measure())))
         });
         move || drop((subscription, listeners, open.update(|open| open.0.take())))
     });
 }
 
-fn keys(easel: &Easel, tank: &Tank) -> Callback<KeyboardEvent> {
+fn key_handler(easel: &DiagramCanvas, run_store: &RunStore) -> Callback<KeyboardEvent> {
     let easel = easel.clone();
-    let tank = tank.clone();
+    let run_store = run_store.clone();
     Callback::from(move |event: KeyboardEvent| {
         let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
-        if plain && press(&easel, &tank, &event.key()) {
+        if plain && handle_key(&easel, &run_store, &event.key()) {
             // Keep the key from triggering the page's global shortcuts.
             event.prevent_default();
             event.stop_propagation();
@@ -145,31 +145,31 @@ fn keys(easel: &Easel, tank: &Tank) -> Callback<KeyboardEvent> {
 }
 
 /// Handles a key press, and returns whether the diagram uses that key.
-fn press(easel: &Easel, tank: &Tank, key: &str) -> bool {
-    let walk = |walk| _ = easel.change(|board| board.walk(walk));
+fn handle_key(easel: &DiagramCanvas, run_store: &RunStore, key: &str) -> bool {
+    let walk = |walk| _ = easel.change(|board| board.move_cursor(walk));
     match key {
-        "ArrowRight" => walk(Walk::Later),
-        "ArrowLeft" => walk(Walk::Earlier),
-        "ArrowUp" => walk(Walk::Up),
-        "ArrowDown" => walk(Walk::Down),
-        "Home" => walk(Walk::First),
-        "End" => walk(Walk::Last),
+        "ArrowRight" => walk(CursorMove::Later),
+        "ArrowLeft" => walk(CursorMove::Earlier),
+        "ArrowUp" => walk(CursorMove::Up),
+        "ArrowDown" => walk(CursorMove::Down),
+        "Home" => walk(CursorMove::First),
+        "End" => walk(CursorMove::Last),
         "+" | "=" => zoom(easel, ZOOM),
         "-" => zoom(easel, 1.0 / ZOOM),
         "PageUp" => pan(easel, -PAGE),
         "PageDown" => pan(easel, PAGE),
-        "Enter" => return enter(easel, tank),
-        "Escape" if easel.look(|board| board.light.is_some()) => easel.change(board::Board::clear),
+        "Enter" => return enter(easel, run_store),
+        "Escape" if easel.read(|board| board.highlight.is_some()) => easel.change(state::DiagramState::clear),
         _ => return false,
     }
     true
 }
 
-fn enter(easel: &Easel, tank: &Tank) -> bool {
-    let cursor = easel.look(|board| board.cursor);
+fn enter(easel: &DiagramCanvas, run_store: &RunStore) -> bool {
+    let cursor = easel.read(|board| board.cursor);
     match cursor {
-        Some(Cursor::Event(id)) => choose(easel, tank, id),
-        Some(Cursor::Band(..)) => easel.change(|board| {
+        Some(DiagramCursor::Event(id)) => choose(easel, run_store, id),
+        Some(DiagramCursor::Band(..)) => easel.change(|board| {
             if let Some(band) = board.band_at_cursor() {
                 board.toggle(band);
             }
@@ -179,24 +179,24 @@ fn enter(easel: &Easel, tank: &Tank) -> bool {
     true
 }
 
-fn choose(easel: &Easel, tank: &Tank, id: EventId) {
+fn choose(easel: &DiagramCanvas, run_store: &RunStore, id: EventId) {
     easel.change(|board| board.choose(id));
-    tank.select(Some(Selected::Event(id)));
+    run_store.select(Some(SelectedItem::Event(id)));
 }
 
 /// Moves the run to the moment just after the event under the keyboard cursor.
-fn go_there(easel: &Easel, tank: &Tank) {
-    if let Some(Cursor::Event(id)) = easel.look(|board| board.cursor) {
-        tank.seek(Target::Events(id.0 + 1));
+fn seek_to_cursor(easel: &DiagramCanvas, run_store: &RunStore) {
+    if let Some(DiagramCursor::Event(id)) = easel.read(|board| board.cursor) {
+        run_store.seek(SeekTarget::Events(id.0 + 1));
     }
 }
 
-fn pan(easel: &Easel, widths: f64) {
-    easel.shift(|board| board.sheet.pan(board.sheet.size().0 * widths));
+fn pan(easel: &DiagramCanvas, widths: f64) {
+    easel.change_viewport(|board| board.sheet.pan(board.sheet.size().0 * widths));
 }
 
-fn zoom(easel: &Easel, factor: f64) {
-    easel.shift(|board| {
+fn zoom(easel: &DiagramCanvas, factor: f64) {
+    easel.change_viewport(|board| {
         // Zoom around the cursor if it is visible, or else around the centre.
         let (width, _) = board.sheet.size();
         let at = board.at_cursor().and_then(|place| board.sheet.at(place)).map(|(x, _)| x);
@@ -207,13 +207,13 @@ fn zoom(easel: &Easel, factor: f64) {
 
 /// Renders the text below the canvas: the event under the cursor, the highlight, and the followed entry's
 /// history.
-fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html {
-    let told = easel.look(board::Board::told);
-    let lit = easel.look(|board| {
-        board.cone.as_ref().map(|cone| (cone.past, cone.future, tools::relation_key(cone.relation)))
+fn describe(easel: &DiagramCanvas, run_store: &RunStore, selected: Option<(Index, Term)>) -> Html {
+    let told = easel.read(state::DiagramState::describe_cursor);
+    let lit = easel.read(|board| {
+        board.cone.as_ref().map(|cone| (cone.past, cone.future, toolbar::relation_key(cone.relation)))
     });
-    let entry = easel.look(|board| {
-        let Some(Cursor::Event(id)) = board.cursor else { return None };
+    let entry = easel.read(|board| {
+        let Some(DiagramCursor::Event(id)) = board.cursor else { return None };
         let place = board.sheet.diagram.place(id)?;
         let index = board.sentence(id)?.about.index.filter(|index| index.0 > 0)?;
         let change = board.sheet.diagram.events()[place].change.as_ref()?;
@@ -221,8 +221,8 @@ fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html
     });
     let offered = entry.or(selected);
 
-    let at_event = easel.look(|board| board.at_cursor().is_some());
-    let go = clone!([easel, tank], move |_: MouseEvent| go_there(&easel, &tank));
+    let at_event = easel.read(|board| board.at_cursor().is_some());
+    let go = clone!([easel, run_store], move |_: MouseEvent| seek_to_cursor(&easel, &run_store));
     let follow = |index, term| clone!([easel], move || easel.change(|board| board.follow(index, term)));
 
     html! {
@@ -244,14 +244,14 @@ fn describe(easel: &Easel, tank: &Tank, selected: Option<(Index, Term)>) -> Html
                     { button("diagram-follow-this", say!("diagram-follow-this", index, term), "small", follow(index, term)) }
                 }
                 </div>
-                { steps(easel, tank) }
+                { draw_entry_history(easel, run_store) }
             </div>
         }
 }
 
 /// Lists the events that involve the followed log entry.
-fn steps(easel: &Easel, tank: &Tank) -> Html {
-    let Some(follow) = easel.look(|board| board.follow.clone()) else { return Html::default() };
+fn draw_entry_history(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let Some(follow) = easel.read(|board| board.follow.clone()) else { return Html::default() };
     let title = say!("diagram-way", index = follow.index, term = follow.term).to_string();
     html! {
         <div class="diagram-way">
@@ -260,25 +260,25 @@ fn steps(easel: &Easel, tank: &Tank) -> Html {
                 <p>{ say!("diagram-way-empty").into_html() }</p>
             }
             <ol class="diagram-steps" aria-label={title} onkeydown={|event| dom::focus_adjacent_row(&event, "li")}>
-                { for follow.steps.iter().enumerate().map(|(n, step)| step_row(n, step, easel, tank)) }
+                { for follow.steps.iter().enumerate().map(|(n, step)| step_row(n, step, easel, run_store)) }
             </ol>
             if follow.more > 0 { <p>{ say!("diagram-way-more", count = follow.more).into_html() }</p> }
         </div>
     }
 }
 
-fn step_row(n: usize, step: &Step, easel: &Easel, tank: &Tank) -> Html {
-    let time = Arg::Moment(easel.look(|board| board.time_us(step.place)));
+fn step_row(n: usize, step: &EntryPathStep, easel: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let time = TextArgument::Moment(easel.read(|board| board.time_us(step.place)));
     let easel = easel.clone();
-    let tank = tank.clone();
+    let run_store = run_store.clone();
     let id = step.event;
     let at_us = step.at_us;
     let onclick = move |_: MouseEvent| {
         easel.change(|board| {
-            board.cursor = Some(Cursor::Event(id));
+            board.cursor = Some(DiagramCursor::Event(id));
             board.sheet.reveal(at_us);
         });
-        tank.select(Some(Selected::Event(id)));
+        run_store.select(Some(SelectedItem::Event(id)));
     };
     html! {
         <li key={n}>

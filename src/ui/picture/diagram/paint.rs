@@ -1,6 +1,8 @@
 //! Paints the space-time diagram on a canvas. Lines and marks of the same style are drawn in one batch.
 
-use crate::layout::diagram::{Colour, GUTTER_PX, MarkLook, Picture, Shape, Sheet, StrokeLook, TOP_PX};
+use crate::layout::diagram::{
+    DiagramColour, DiagramDrawList, DiagramViewport, GUTTER_PX, MarkShape, MarkStyle, StrokeStyle, TOP_PX,
+};
 use crate::ui::browser::canvas;
 use crate::ui::browser::canvas::{line, polygon};
 use wasm_bindgen::JsValue;
@@ -16,38 +18,38 @@ const TERMS_ON_WHITE: [&str; 8] =
 /// The colours of the light or dark theme. They repeat the style sheet's values, since a canvas cannot use
 /// CSS.
 #[derive(Clone, Copy)]
-pub struct Palette {
+pub struct DiagramPalette {
     dark: bool,
 }
 
-impl Palette {
+impl DiagramPalette {
     /// Picks the theme from a CSS text colour such as `rgb(232, 240, 245)`: light text means the dark theme.
-    pub fn for_words(css: &str) -> Palette {
+    pub fn for_text_colour(css: &str) -> DiagramPalette {
         let red = css.split(|c: char| !c.is_ascii_digit()).find_map(|number| number.parse::<u16>().ok());
-        Palette { dark: red.is_none_or(|red| red > 128) }
+        DiagramPalette { dark: red.is_none_or(|red| red > 128) }
     }
 
-    fn stroke(self, colour: Colour) -> &'static str {
+    fn stroke(self, colour: DiagramColour) -> &'static str {
         match colour {
-            Colour::Term(n) if !self.dark => TERMS_ON_WHITE[usize::from(n) % 8],
-            Colour::Term(n) => TERMS[usize::from(n) % 8],
+            DiagramColour::Term(n) if !self.dark => TERMS_ON_WHITE[usize::from(n) % 8],
+            DiagramColour::Term(n) => TERMS[usize::from(n) % 8],
             _ => self.fill(colour),
         }
     }
 
-    fn fill(self, colour: Colour) -> &'static str {
+    fn fill(self, colour: DiagramColour) -> &'static str {
         let (light, dark) = match colour {
-            Colour::Term(n) => (TERMS[usize::from(n) % 8], TERMS[usize::from(n) % 8]),
-            Colour::OnTerm(5) => ("#ffffff", "#ffffff"),
-            Colour::OnTerm(_) => ("#0b1620", "#0b1620"),
-            Colour::Ink => ("#12202b", "#e8f0f5"),
-            Colour::Soft => ("#445867", "#a8bccb"),
-            Colour::Faint => ("#d3dde4", "#233646"),
-            Colour::Accent => ("#075a9c", "#6fc1ff"),
-            Colour::Good => ("#0b6b4a", "#5fd3a6"),
-            Colour::Bad => ("#a32a00", "#ff9d7a"),
-            Colour::Warn => ("#7a5200", "#ffcf66"),
-            Colour::Ground => ("#f7fafc", "#0b1822"),
+            DiagramColour::Term(n) => (TERMS[usize::from(n) % 8], TERMS[usize::from(n) % 8]),
+            DiagramColour::OnTerm(5) => ("#ffffff", "#ffffff"),
+            DiagramColour::OnTerm(_) => ("#0b1620", "#0b1620"),
+            DiagramColour::Ink => ("#12202b", "#e8f0f5"),
+            DiagramColour::Soft => ("#445867", "#a8bccb"),
+            DiagramColour::Faint => ("#d3dde4", "#233646"),
+            DiagramColour::Accent => ("#075a9c", "#6fc1ff"),
+            DiagramColour::Good => ("#0b6b4a", "#5fd3a6"),
+            DiagramColour::Bad => ("#a32a00", "#ff9d7a"),
+            DiagramColour::Warn => ("#7a5200", "#ffcf66"),
+            DiagramColour::Ground => ("#f7fafc", "#0b1822"),
         };
         if self.dark { dark } else { light }
     }
@@ -60,9 +62,9 @@ impl Palette {
 /// Paints the diagram, with a line at the current moment. `ratio` is the device pixel ratio.
 pub fn paint(
     context: &CanvasRenderingContext2d,
-    sheet: &Sheet,
-    picture: &Picture,
-    palette: Palette,
+    sheet: &DiagramViewport,
+    picture: &DiagramDrawList,
+    palette: DiagramPalette,
     ratio: f64,
     now_x: f64,
 ) {
@@ -71,29 +73,34 @@ pub fn paint(
     let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
     context.clear_rect(0.0, 0.0, width, height);
 
-    folds(context, picture, palette, height);
+    paint_folds(context, picture, palette, height);
     context.set_line_cap("butt");
     for (look, strokes) in &picture.strokes {
         stroke(context, *look, strokes, palette);
     }
     set_dash(context, &[]);
     for (look, marks) in &picture.marks {
-        mark(context, *look, marks, palette);
+        paint_marks(context, *look, marks, palette);
     }
 
     context.set_global_alpha(1.0);
-    moment(context, now_x, palette, height);
-    words(context, picture, palette);
-    names(context, picture, palette, height);
+    paint_playhead(context, now_x, palette, height);
+    paint_labels(context, picture, palette);
+    paint_row_names(context, picture, palette, height);
 }
 
-fn folds(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette, height: f64) {
+fn paint_folds(
+    context: &CanvasRenderingContext2d,
+    picture: &DiagramDrawList,
+    palette: DiagramPalette,
+    height: f64,
+) {
     context.set_text_align("center");
     for fold in &picture.folds {
         let wide = fold.right - fold.left - 2.0;
-        context.set_fill_style_str(palette.fill(Colour::Faint));
+        context.set_fill_style_str(palette.fill(DiagramColour::Faint));
         context.fill_rect(fold.left + 1.0, TOP_PX, wide, height - TOP_PX - 4.0);
-        context.set_stroke_style_str(palette.fill(Colour::Soft));
+        context.set_stroke_style_str(palette.fill(DiagramColour::Soft));
         context.set_line_width(1.0);
         context.stroke_rect(fold.left + 1.5, TOP_PX + 0.5, wide - 1.0, height - TOP_PX - 5.0);
     }
@@ -105,7 +112,12 @@ fn set_dash(context: &CanvasRenderingContext2d, dash: &[u8]) {
     let _ = context.set_line_dash(&dash);
 }
 
-fn stroke(context: &CanvasRenderingContext2d, look: StrokeLook, strokes: &[[f64; 4]], palette: Palette) {
+fn stroke(
+    context: &CanvasRenderingContext2d,
+    look: StrokeStyle,
+    strokes: &[[f64; 4]],
+    palette: DiagramPalette,
+) {
     context.set_global_alpha(if look.faded { 0.16 } else { 1.0 });
     context.set_stroke_style_str(palette.stroke(look.colour));
     context.set_line_width(f64::from(look.tenths) / 10.0);
@@ -117,7 +129,12 @@ fn stroke(context: &CanvasRenderingContext2d, look: StrokeLook, strokes: &[[f64;
     context.stroke();
 }
 
-fn mark(context: &CanvasRenderingContext2d, look: MarkLook, marks: &[[f64; 2]], palette: Palette) {
+fn paint_marks(
+    context: &CanvasRenderingContext2d,
+    look: MarkStyle,
+    marks: &[[f64; 2]],
+    palette: DiagramPalette,
+) {
     context.set_global_alpha(if look.faded { 0.16 } else { 1.0 });
     context.begin_path();
     let r = f64::from(look.tenths) / 10.0;
@@ -126,10 +143,12 @@ fn mark(context: &CanvasRenderingContext2d, look: MarkLook, marks: &[[f64; 2]], 
     }
 
     let (fill, colour, width) = match (look.shape, look.filled) {
-        (Shape::Cross | Shape::Bars | Shape::Check, _) => (None, palette.stroke(look.colour), 2.0),
-        (Shape::Ring, _) => (None, palette.stroke(look.colour), if look.layer == 9 { 3.0 } else { 1.5 }),
+        (MarkShape::Cross | MarkShape::Bars | MarkShape::Check, _) => {
+            (None, palette.stroke(look.colour), 2.0)
+        }
+        (MarkShape::Ring, _) => (None, palette.stroke(look.colour), if look.layer == 9 { 3.0 } else { 1.5 }),
         (_, true) => (Some(look.colour), palette.outline(), if r < 3.0 { 0.3 } else { 0.8 }),
-        (_, false) => (Some(Colour::Ground), palette.stroke(look.colour), 1.6),
+        (_, false) => (Some(DiagramColour::Ground), palette.stroke(look.colour), 1.6),
     };
     if let Some(fill) = fill {
         context.set_fill_style_str(palette.fill(fill));
@@ -138,26 +157,26 @@ fn mark(context: &CanvasRenderingContext2d, look: MarkLook, marks: &[[f64; 2]], 
     canvas::stroke(context, colour, width);
 }
 
-fn outline(context: &CanvasRenderingContext2d, shape: Shape, x: f64, y: f64, r: f64) {
+fn outline(context: &CanvasRenderingContext2d, shape: MarkShape, x: f64, y: f64, r: f64) {
     match shape {
-        Shape::Disc | Shape::Ring => {
+        MarkShape::Disc | MarkShape::Ring => {
             context.move_to(x + r, y);
             // `arc` fails only for a negative radius.
             let _ = context.arc(x, y, r, 0.0, std::f64::consts::TAU);
         }
-        Shape::Square | Shape::Badge => context.rect(x - r, y - r, 2.0 * r, 2.0 * r),
-        Shape::Triangle => polygon(context, &[(x, y - r), (x + r, y + r), (x - r, y + r)]),
-        Shape::Diamond => polygon(context, &[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]),
-        Shape::Cross => canvas::cross(context, x, y, r),
-        Shape::Bars => {
+        MarkShape::Square | MarkShape::Badge => context.rect(x - r, y - r, 2.0 * r, 2.0 * r),
+        MarkShape::Triangle => polygon(context, &[(x, y - r), (x + r, y + r), (x - r, y + r)]),
+        MarkShape::Diamond => polygon(context, &[(x, y - r), (x + r, y), (x, y + r), (x - r, y)]),
+        MarkShape::Cross => canvas::cross(context, x, y, r),
+        MarkShape::Bars => {
             line(context, &[(x - r / 2.0, y - r), (x - r / 2.0, y + r)]);
             line(context, &[(x + r / 2.0, y - r), (x + r / 2.0, y + r)]);
         }
-        Shape::Check => line(context, &[(x - r, y), (x - 0.3 * r, y + r), (x + r, y - r)]),
+        MarkShape::Check => line(context, &[(x - r, y), (x - 0.3 * r, y + r), (x + r, y - r)]),
     }
 }
 
-fn words(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette) {
+fn paint_labels(context: &CanvasRenderingContext2d, picture: &DiagramDrawList, palette: DiagramPalette) {
     for words in &picture.words {
         context.set_text_align(if words.starts { "left" } else { "center" });
         context.set_font(&font(words.size, words.bold));
@@ -169,7 +188,13 @@ fn words(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette
     for fold in &picture.folds {
         for (n, text) in fold.text.iter().enumerate() {
             let middle = (fold.left + fold.right) / 2.0;
-            canvas::text(context, palette.fill(Colour::Ink), text, middle, TOP_PX + 14.0 + 14.0 * n as f64);
+            canvas::text(
+                context,
+                palette.fill(DiagramColour::Ink),
+                text,
+                middle,
+                TOP_PX + 14.0 + 14.0 * n as f64,
+            );
         }
     }
 }
@@ -179,19 +204,24 @@ fn font(size: u8, bold: bool) -> String {
 }
 
 /// Draws the vertical line at the current moment.
-fn moment(context: &CanvasRenderingContext2d, x: f64, palette: Palette, height: f64) {
+fn paint_playhead(context: &CanvasRenderingContext2d, x: f64, palette: DiagramPalette, height: f64) {
     context.begin_path();
     line(context, &[(x, TOP_PX - 4.0), (x, height)]);
     polygon(context, &[(x - 5.0, TOP_PX - 10.0), (x + 5.0, TOP_PX - 10.0), (x, TOP_PX - 3.0)]);
-    canvas::stroke(context, palette.fill(Colour::Accent), 1.5);
+    canvas::stroke(context, palette.fill(DiagramColour::Accent), 1.5);
 }
 
 /// Draws the rows' names on an opaque strip, which covers the events that have scrolled behind it.
-fn names(context: &CanvasRenderingContext2d, picture: &Picture, palette: Palette, height: f64) {
-    canvas::fill_rect(context, palette.fill(Colour::Ground), 0.0, 0.0, GUTTER_PX, height);
+fn paint_row_names(
+    context: &CanvasRenderingContext2d,
+    picture: &DiagramDrawList,
+    palette: DiagramPalette,
+    height: f64,
+) {
+    canvas::fill_rect(context, palette.fill(DiagramColour::Ground), 0.0, 0.0, GUTTER_PX, height);
     context.set_text_align("left");
     context.set_font(&font(13, true));
     for (name, y) in &picture.names {
-        canvas::text(context, palette.fill(Colour::Ink), name, 8.0, y + 4.5);
+        canvas::text(context, palette.fill(DiagramColour::Ink), name, 8.0, y + 4.5);
     }
 }

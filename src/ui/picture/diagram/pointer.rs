@@ -1,18 +1,18 @@
 //! Handles the wheel, drags, pinches and clicks on the space-time diagram.
 
-use super::easel::Easel;
+use super::canvas::DiagramCanvas;
 use crate::ui::browser::hooks::clone;
-use crate::ui::state::tank::{Selected, Tank};
+use crate::ui::state::run_store::{RunStore, SelectedItem};
 use yew::prelude::*;
 
 /// A pointer that moves less than this many pixels clicks rather than drags.
-const CLICK: f64 = 5.0;
+const DRAG_MIN_PX: f64 = 5.0;
 /// How much a wheel zooms for each pixel that it would have scrolled.
 const WHEEL_ZOOM: f64 = 0.0016;
 
 /// A finger or mouse button that is down.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Finger {
+struct PressedPointer {
     id: i32,
     x: f64,
     y: f64,
@@ -20,14 +20,14 @@ struct Finger {
 
 /// All pointers that are down on the canvas.
 #[derive(Default)]
-pub struct Fingers {
-    down: Vec<Finger>,
+pub struct PressedPointers {
+    down: Vec<PressedPointer>,
     /// The total distance moved, which distinguishes a drag from a click.
     moved: f64,
 }
 
-impl Fingers {
-    fn find(&mut self, event: &PointerEvent) -> Option<&mut Finger> {
+impl PressedPointers {
+    fn find(&mut self, event: &PointerEvent) -> Option<&mut PressedPointer> {
         self.down.iter_mut().find(|finger| finger.id == event.pointer_id())
     }
 
@@ -45,17 +45,17 @@ fn at(event: &PointerEvent) -> (f64, f64) {
 
 /// Returns the handler of the canvas's pointer events: a drag pans, a pinch zooms, and a click selects.
 #[hook]
-pub fn use_fingers(easel: &Easel, tank: &Tank) -> Callback<PointerEvent> {
-    let fingers = use_mut_ref(Fingers::default);
-    Callback::from(clone!([easel, tank], move |event: PointerEvent| match event.type_().as_str() {
+pub fn use_pointer_handler(easel: &DiagramCanvas, run_store: &RunStore) -> Callback<PointerEvent> {
+    let fingers = use_mut_ref(PressedPointers::default);
+    Callback::from(clone!([easel, run_store], move |event: PointerEvent| match event.type_().as_str() {
         "pointerdown" => press(&mut fingers.borrow_mut(), &easel, &event),
         "pointermove" => moved(&mut fingers.borrow_mut(), &easel, &event),
-        "pointerup" => release(&mut fingers.borrow_mut(), &easel, &tank, &event),
+        "pointerup" => release(&mut fingers.borrow_mut(), &easel, &run_store, &event),
         _ => fingers.borrow_mut().down.clear(),
     }))
 }
 
-fn press(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
+fn press(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
@@ -68,19 +68,19 @@ fn press(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
     }
     fingers.down.retain(|finger| finger.id != event.pointer_id());
     fingers.down.truncate(1);
-    fingers.down.push(Finger { id: event.pointer_id(), x, y });
+    fingers.down.push(PressedPointer { id: event.pointer_id(), x, y });
 }
 
-fn release(fingers: &mut Fingers, easel: &Easel, tank: &Tank, event: &PointerEvent) {
-    let is_click = fingers.down.len() == 1 && fingers.find(event).is_some() && fingers.moved < CLICK;
+fn release(fingers: &mut PressedPointers, easel: &DiagramCanvas, run_store: &RunStore, event: &PointerEvent) {
+    let is_click = fingers.down.len() == 1 && fingers.find(event).is_some() && fingers.moved < DRAG_MIN_PX;
     fingers.down.retain(|finger| finger.id != event.pointer_id());
     let (x, y) = at(event);
-    if is_click && let Some(id) = easel.change(|board| board.touch(x, y)) {
-        tank.select(Some(Selected::Event(id)));
+    if is_click && let Some(id) = easel.change(|board| board.click(x, y)) {
+        run_store.select(Some(SelectedItem::Event(id)));
     }
 }
 
-fn moved(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
+fn moved(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEvent) {
     let (x, y) = at(event);
     let before = fingers.span();
     let Some(finger) = fingers.find(event) else { return };
@@ -89,24 +89,24 @@ fn moved(fingers: &mut Fingers, easel: &Easel, event: &PointerEvent) {
     fingers.moved += dx.abs() + dy.abs();
 
     match (before, fingers.span()) {
-        (Some((apart, middle)), Some((now_apart, now_middle))) => easel.shift(|board| {
+        (Some((apart, middle)), Some((now_apart, now_middle))) => easel.change_viewport(|board| {
             board.sheet.pan(middle - now_middle);
             board.sheet.zoom(now_apart / apart, now_middle);
         }),
-        _ if fingers.moved >= CLICK => easel.shift(|board| board.sheet.pan(-dx)),
+        _ if fingers.moved >= DRAG_MIN_PX => easel.change_viewport(|board| board.sheet.pan(-dx)),
         _ => {}
     }
 }
 
 /// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
 /// passive listeners cannot keep the page from scrolling.
-pub fn turn_wheel(easel: &Easel, event: &WheelEvent) {
+pub fn turn_wheel(easel: &DiagramCanvas, event: &WheelEvent) {
     event.prevent_default();
     let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { 24.0 } else { 1.0 };
     let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
     let x = f64::from(event.offset_x());
 
-    easel.shift(|board| {
+    easel.change_viewport(|board| {
         if event.shift_key() {
             board.sheet.pan(dx + dy);
         } else {

@@ -1,6 +1,6 @@
 //! Tests that servers, clients and messages stay inside the cluster view and clear of each other.
 
-use super::sides::CLOSEST;
+use super::partition::SERVER_DISTANCE_MIN;
 use super::*;
 use crate::raft::ServerSet;
 
@@ -16,37 +16,43 @@ const ROOMS: [(f64, f64); 7] = [
     (860.0, 780.0),
 ];
 
-fn ring(servers: u8, width: f64, height: f64) -> Geometry {
-    Geometry::new(servers, StageLayout::ring(Room { width, height }))
+fn ring(servers: u8, width: f64, height: f64) -> ClusterGeometry {
+    ClusterGeometry::new(servers, ClusterLayout::ring(PixelSize { width, height }))
 }
 
-fn rows(servers: u8, width: f64, height: f64) -> Geometry {
-    let arrangement = Arrangement::Rows;
-    let rows = RowSize::new(servers.into(), height);
-    Geometry::new(servers, StageLayout { arrangement, rows, ..StageLayout::ring(Room { width, height }) })
+fn rows(servers: u8, width: f64, height: f64) -> ClusterGeometry {
+    let arrangement = ServerArrangement::Rows;
+    let rows = LogRowSize::new(servers.into(), height);
+    ClusterGeometry::new(
+        servers,
+        ClusterLayout { arrangement, rows, ..ClusterLayout::ring(PixelSize { width, height }) },
+    )
 }
 
-fn rings() -> impl Iterator<Item = Geometry> {
+fn rings() -> impl Iterator<Item = ClusterGeometry> {
     ROOMS.into_iter().flat_map(|(width, height)| (1..=9).map(move |servers| ring(servers, width, height)))
 }
 
 /// The cuts of every partition into two sides, with one of the sides.
-fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, Cuts)> {
+fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, RecordedCuts)> {
     let all = ServerSet::first(servers);
     (1..1_u16 << (servers - 1)).map(move |bits| {
         let side: ServerSet = all.iter().filter(|id| bits >> id.slot() & 1 == 1).collect();
-        let mut cuts = Cuts::default();
+        let mut cuts = RecordedCuts::default();
         all.iter().for_each(|id| cuts[id.slot()] = if side.contains(id) { all.minus(side) } else { side });
         (side, cuts)
     })
 }
 
-fn assert_on_the_stage_and_apart(geometry: Geometry, places: &Places) {
+fn assert_on_the_stage_and_apart(geometry: ClusterGeometry, places: &ClusterPositions) {
     for (n, at) in places.servers.iter().enumerate() {
-        let across = EDGE - 0.5..=geometry.width - EDGE + 0.5;
-        let down = HEAD - 0.5..=geometry.height - FOOT + 0.5;
+        let across = SIDE_MARGIN - 0.5..=geometry.width - SIDE_MARGIN + 0.5;
+        let down = TOP_MARGIN - 0.5..=geometry.height - BOTTOM_MARGIN + 0.5;
         assert!(across.contains(&at.x) && down.contains(&at.y), "{geometry:?} {at:?}");
-        assert!(places.servers[..n].iter().all(|other| at.distance(*other) >= CLOSEST), "{geometry:?}");
+        assert!(
+            places.servers[..n].iter().all(|other| at.distance(*other) >= SERVER_DISTANCE_MIN),
+            "{geometry:?}"
+        );
         assert!(places.clients.iter().all(|(_, client)| at.distance(*client) >= 80.0), "{geometry:?}");
     }
 }
@@ -54,7 +60,10 @@ fn assert_on_the_stage_and_apart(geometry: Geometry, places: &Places) {
 #[test]
 fn servers_stand_on_the_stage_and_apart_from_each_other_and_the_client() {
     for geometry in rings() {
-        assert_on_the_stage_and_apart(geometry, &geometry.places(&Cuts::default(), &[ClientId::PERSON]));
+        assert_on_the_stage_and_apart(
+            geometry,
+            &geometry.places(&RecordedCuts::default(), &[ClientId::PERSON]),
+        );
     }
 }
 
@@ -77,13 +86,13 @@ fn a_partition_is_one_wall_with_a_side_on_either_hand() {
 fn sides_that_do_not_fit_stay_in_the_ring() {
     let geometry = ring(9, 400.0, 420.0);
     let cuts = [ServerSet::first(9); 9];
-    assert_eq!(geometry.places(&cuts, &[]), geometry.places(&Cuts::default(), &[]));
+    assert_eq!(geometry.places(&cuts, &[]), geometry.places(&RecordedCuts::default(), &[]));
 }
 
 #[test]
 fn in_rows_each_server_stands_at_the_head_of_its_log() {
     let geometry = rows(5, 280.0, 500.0);
-    let size = RowSize::new(5, 500.0);
+    let size = LogRowSize::new(5, 500.0);
     for (_, cuts) in partitions(5) {
         let places = geometry.places(&cuts, &[]);
         assert_eq!(places.walls.len(), 1);
@@ -97,10 +106,10 @@ fn in_rows_each_server_stands_at_the_head_of_its_log() {
 fn in_rows_messages_stay_in_the_margin() {
     for (width, servers) in [(110.0, 5), (110.0, 9), (300.0, 3)] {
         let geometry = rows(servers, width, 480.0);
-        let places = geometry.places(&Cuts::default(), &[]);
+        let places = geometry.places(&RecordedCuts::default(), &[]);
         for (from, to) in ServerId::first(servers).flat_map(|a| ServerId::first(servers).map(move |b| (a, b)))
         {
-            let way = geometry.way(&places, Endpoint::Server(from), Endpoint::Server(to));
+            let way = geometry.message_path(&places, Endpoint::Server(from), Endpoint::Server(to));
             for at in [0.0, 0.5, 1.0].map(|part| way.at(part)) {
                 assert!((24.0..geometry.margin() - 24.0).contains(&at.x), "{at:?}");
             }
@@ -110,7 +119,7 @@ fn in_rows_messages_stay_in_the_margin() {
 
 #[test]
 fn a_one_way_cut_is_no_partition() {
-    let mut cuts = Cuts::default();
+    let mut cuts = RecordedCuts::default();
     cuts[0] = ServerSet::first(2);
     assert_eq!(groups(2, &cuts).len(), 1);
     cuts[1] = ServerSet::first(1);
@@ -122,7 +131,7 @@ fn index_html_draws_the_servers_where_the_page_will() {
     let page = include_str!("../../../../index.html");
     let geometry = ring(5, 504.0, 500.0);
     let mut expected = vec![format!("viewBox=\"0 0 {} {}\"", geometry.width, geometry.height)];
-    let places = geometry.places(&Cuts::default(), &[]).servers;
+    let places = geometry.places(&RecordedCuts::default(), &[]).servers;
     expected.extend(places.iter().map(|at| format!("translate({:.0} {:.0})", at.x, at.y)));
     let missing: Vec<_> = expected.iter().filter(|text| !page.contains(text.as_str())).collect();
     assert!(missing.is_empty(), "index.html lacks {missing:?}");

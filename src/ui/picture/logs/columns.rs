@@ -1,9 +1,9 @@
 //! Computes the widths of the logs' columns. If they don't all fit, the oldest show only their terms, and
 //! then are folded into one block.
 
-use super::view::{Cell, Row};
-use crate::ui::picture::geometry::RowSize;
-use crate::ui::picture::text;
+use super::view::{LogCellView, LogRowView};
+use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::text_width;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ const NOTE: f64 = 170.0;
 
 /// Where the columns are.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Columns {
+pub struct LogColumns {
     /// The log index of the first column. Earlier entries are folded.
     pub first: u64,
     /// The left and right edges of the space for a row.
@@ -39,30 +39,31 @@ pub struct Columns {
 
 /// The room for a cell's term before its command, in a cell of one line.
 #[must_use]
-pub fn term_room(cell: &Cell, size: RowSize) -> f64 {
-    if size.cell < TWO_LINES { text::width(&cell.term.to_string()) * 12.0 + 6.0 } else { 0.0 }
+pub fn term_room(cell: &LogCellView, size: LogRowSize) -> f64 {
+    if size.cell < TWO_LINES { text_width::width(&cell.term.to_string()) * 12.0 + 6.0 } else { 0.0 }
 }
 
 /// Returns the minimum width at which a column shows its commands in full, and its preferred width.
-fn widths(rows: &[Rc<Row>], index: u64, size: RowSize) -> (f64, f64) {
+fn widths(rows: &[Rc<LogRowView>], index: u64, size: LogRowSize) -> (f64, f64) {
     let cells = rows.iter().filter_map(|row| row.cell(index)).filter(|cell| !cell.text.is_empty());
-    let width = |cell| term_room(cell, size) + text::width(&cell.text).min(COMMAND_MAX) * size.letters();
+    let width =
+        |cell| term_room(cell, size) + text_width::width(&cell.text).min(COMMAND_MAX) * size.font_size();
     match cells.map(width).reduce(f64::max) {
         Some(text) => ((text + 18.0).max(54.0), (text + 32.0).max(size.cell * COMMAND_ASPECT)),
         None => (NARROW, (size.cell + TERM_PADDING).max(NARROW)),
     }
 }
 
-impl Columns {
+impl LogColumns {
     /// Lays out as many of these columns as fit between `left` and `right`, preferring the newest.
     #[must_use]
     pub fn fit(
-        rows: &[Rc<Row>],
+        rows: &[Rc<LogRowView>],
         indexes: RangeInclusive<u64>,
-        size: RowSize,
+        size: LogRowSize,
         left: f64,
         right: f64,
-    ) -> Columns {
+    ) -> LogColumns {
         let mut first = *indexes.start();
         let mut columns: Vec<(f64, f64)> = indexes.map(|index| widths(rows, index, size)).collect();
         let least = |columns: &[(f64, f64)]| columns.iter().map(|(least, _)| least).sum::<f64>();
@@ -100,7 +101,7 @@ impl Columns {
             let width = (least + (best - least) * share).min(room - fold(first)).max(NARROW).floor();
             edges.push(edges[edges.len() - 1] + width);
         }
-        Columns { first, left, right, edges }
+        LogColumns { first, left, right, edges }
     }
 
     /// The left edge and the width of a column.
@@ -133,15 +134,16 @@ mod tests {
     use super::*;
     use crate::raft::{Index, ServerId, Term};
 
-    const SIZE: RowSize = RowSize { head: 58.0, pitch: 90.0, cell: 56.0 };
+    const SIZE: LogRowSize = LogRowSize { head: 58.0, pitch: 90.0, cell: 56.0 };
 
-    fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> Columns {
-        let cells = indexes.clone().map(|index| Cell::new(Index(index), Term(1), text.into())).collect();
-        let row = Row { cells, ..Row::unknown(ServerId::new(1).unwrap()) };
-        Columns::fit(&[Rc::new(row)], indexes, SIZE, 0.0, room)
+    fn fit(indexes: RangeInclusive<u64>, text: &str, room: f64) -> LogColumns {
+        let cells =
+            indexes.clone().map(|index| LogCellView::new(Index(index), Term(1), text.into())).collect();
+        let row = LogRowView { cells, ..LogRowView::unknown(ServerId::new(1).unwrap()) };
+        LogColumns::fit(&[Rc::new(row)], indexes, SIZE, 0.0, room)
     }
 
-    fn widths(columns: &Columns) -> Vec<f64> {
+    fn widths(columns: &LogColumns) -> Vec<f64> {
         columns.all().map(|(.., width)| width).collect()
     }
 
@@ -149,7 +151,9 @@ mod tests {
     fn a_column_is_as_wide_as_its_whole_command() {
         let columns = fit(1..=2, "status = active", 600.0);
         assert!(
-            widths(&columns).iter().all(|width| *width > text::width("status = active") * SIZE.letters())
+            widths(&columns)
+                .iter()
+                .all(|width| *width > text_width::width("status = active") * SIZE.font_size())
         );
     }
 
@@ -170,10 +174,10 @@ mod tests {
 
     #[test]
     fn given_logs_take_the_room_of_a_note_before_they_fold() {
-        let cells = (1..=8).map(|index| Cell::new(Index(index), Term(1), String::new())).collect();
-        let row = Rc::new(Row { cells, ..Row::unknown(ServerId::new(1).unwrap()) });
+        let cells = (1..=8).map(|index| LogCellView::new(Index(index), Term(1), String::new())).collect();
+        let row = Rc::new(LogRowView { cells, ..LogRowView::unknown(ServerId::new(1).unwrap()) });
         assert_eq!(
-            Columns::fit(&[row], 1..=8, RowSize { pitch: 50.0, cell: 40.0, ..SIZE }, 0.0, 260.0).first,
+            LogColumns::fit(&[row], 1..=8, LogRowSize { pitch: 50.0, cell: 40.0, ..SIZE }, 0.0, 260.0).first,
             1
         );
     }

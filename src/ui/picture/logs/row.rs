@@ -1,33 +1,33 @@
 //! Draws one server's log: its entries, a block for older ones, deleted entries, and the leader's progress
 //! marks.
 
-use super::columns::{Columns, NOTE_GAP, TWO_LINES, term_room};
-use super::view::{Cell, Ghost, Row, Waiting};
-use crate::i18n::{Said, say};
-use crate::questions::{Question, Slot};
-use crate::raft::Progress;
-use crate::ui::picture::geometry::RowSize;
-use crate::ui::picture::text;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::tank::Selected;
-use crate::ui::words::{entry_term_text, term_class};
+use super::columns::{LogColumns, NOTE_GAP, TWO_LINES, term_room};
+use super::view::{CommitBlocker, DeletedEntry, LogCellView, LogRowView};
+use crate::i18n::{LocalizedText, say};
+use crate::questions::{LogEntryRef, RunQuestion};
+use crate::raft::FollowerProgress;
+use crate::ui::labels::{entry_term_text, term_class};
+use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::text_width;
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The size of small text in CSS pixels. It must match the style sheet.
-pub const SMALL: f64 = 12.0;
+pub const SMALL_FONT_SIZE: f64 = 12.0;
 /// The minimum height of a box below the cells.
 const BELOW_MIN: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogRowProps {
-    pub row: Rc<Row>,
-    pub columns: Rc<Columns>,
-    pub size: RowSize,
-    pub choose: Callback<Selected>,
+    pub row: Rc<LogRowView>,
+    pub columns: Rc<LogColumns>,
+    pub size: LogRowSize,
+    pub choose: Callback<SelectedItem>,
     /// The entries that were recently deleted from this log.
     #[prop_or_default]
-    pub ghosts: Vec<Ghost>,
+    pub ghosts: Vec<DeletedEntry>,
     /// Whether a decision is drawn below the cells.
     #[prop_or_default]
     pub is_gap_taken: bool,
@@ -44,23 +44,23 @@ pub fn LogRow(props: &LogRowProps) -> Html {
     let until = (columns.first - 1).min(row.last.0).max(row.compacted.0);
     html! {
         <g class={classes!("log-row", row.leads.then_some("commits"), (!row.up).then_some("is-down"))}
-            data-log={id.clone()} data-server={id} role="img" aria-label={spoken(row).to_string()}>
+            data-log={id.clone()} data-server={id} role="img" aria-label={aria_label(row).to_string()}>
             if row.retired {
                 <text class="log-empty" x={(columns.left + 10.0).to_string()} y={(size.cell / 2.0 + 5.0).to_string()}>{ say!("log-disk-lost").into_html() }</text>
             }
-            if until > 0 { { older(props, until) } }
+            if until > 0 { { draw_older_entries(props, until) } }
             // Use separate keyed lists, so that Yew reuses the elements. A recreated one would replay its
             // animation.
-            { row.cells.iter().filter_map(|it| cell(props, it)).collect::<Html>() }
-            { ghosts.iter().filter_map(|it| ghost(props, it)).collect::<Html>() }
-            { row.progress.map(|it| progress(props, it)).unwrap_or_default() }
-            { row.waiting.map(|it| note(props, it)).unwrap_or_default() }
+            { row.cells.iter().filter_map(|it| draw_cell(props, it)).collect::<Html>() }
+            { ghosts.iter().filter_map(|it| draw_deleted_entry(props, it)).collect::<Html>() }
+            { row.progress.map(|it| draw_progress(props, it)).unwrap_or_default() }
+            { row.waiting.map(|it| draw_commit_note(props, it)).unwrap_or_default() }
         </g>
     }
 }
 
 /// Describes the log for a screen reader.
-fn spoken(row: &Row) -> Said {
+fn aria_label(row: &LogRowView) -> LocalizedText {
     let is_cut = row.cells.first().map_or(row.last.0 > 0, |cell| cell.index.0 > 1);
     let terms =
         is_cut.then(|| "…".to_owned()).into_iter().chain(row.cells.iter().map(|it| entry_term_text(it.term)));
@@ -78,7 +78,7 @@ pub fn inset((left, width): (f64, f64)) -> (f64, f64) {
 
 /// Returns the top and the height of the boxes below the cells. If rows are close, they overlap the cells'
 /// lower edge.
-pub fn below_cells(size: RowSize) -> (f64, f64) {
+pub fn below_cells(size: LogRowSize) -> (f64, f64) {
     let (distance, clearance) = match size.gap() {
         76.0.. => (18.0, 28.0),
         56.0.. => (18.0, 16.0),
@@ -90,8 +90,8 @@ pub fn below_cells(size: RowSize) -> (f64, f64) {
 }
 
 /// Returns the font size for a box of this height below the cells.
-pub fn fit_letters(height: f64) -> f64 {
-    (height * 0.42).clamp(SMALL, 16.0).round()
+pub fn fit_font_size(height: f64) -> f64 {
+    (height * 0.42).clamp(SMALL_FONT_SIZE, 16.0).round()
 }
 
 pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
@@ -99,7 +99,7 @@ pub fn text_at(class: &'static str, x: f64, y: f64, text: String) -> Html {
 }
 
 /// One block for the entries that are folded, or that a snapshot has replaced (§7).
-fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
+fn draw_older_entries(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u64) -> Html {
     let id = row.id;
     let is_snapshot = row.compacted.0 == until;
     let (left, width) = inset((columns.left, columns.end_of(until) - columns.left));
@@ -112,7 +112,7 @@ fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u6
     };
 
     html! {
-        <g class={if is_snapshot { "compacted" } else { "folded" }} onclick={choose.reform(move |_: MouseEvent| Selected::Server(id))}>
+        <g class={if is_snapshot { "compacted" } else { "folded" }} onclick={choose.reform(move |_: MouseEvent| SelectedItem::Server(id))}>
             if is_snapshot { <title>{ say!("log-snapshot-about", server = id, index = until).into_html() }</title> }
             <rect x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx="7" />
             if titled { { text_at("small", middle, size.cell / 2.0 - 4.0, say!("log-snapshot").into()) } }
@@ -123,7 +123,10 @@ fn older(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, until: u6
 
 /// Draws an entry, filled if its server knows that it is committed. Returns `None` if its column is not
 /// visible.
-fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cell) -> Option<Html> {
+fn draw_cell(
+    LogRowProps { row, columns, size, choose, .. }: &LogRowProps,
+    cell: &LogCellView,
+) -> Option<Html> {
     let id = row.id;
     let index = cell.index;
     let (left, width) = inset(columns.span(index.0)?);
@@ -136,7 +139,7 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
         cell.configuration.then_some("config"),
         (!cell.durable).then_some("volatile"),
         cell.selected.then_some("selected"),
-        cell.accused.then_some("accused")
+        cell.in_violation.then_some("accused")
     );
     let state = match (cell.committed, cell.durable) {
         _ if cell.is_forgotten => "forgotten",
@@ -150,7 +153,7 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
 
     // Use plain coordinates: a transform on each cell would slow down every frame.
     Some(html! {
-        <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| Selected::Entry(id, index))}>
+        <g key={index.0} {class} data-index={index.to_string()} onclick={choose.reform(move |_: MouseEvent| SelectedItem::Entry(id, index))}>
             <title>{ say!("log-entry", server = row.server(), index, entry, term = entry_term_text(cell.term), state).into_html() }</title>
             <rect class="cell-box" x={left.to_string()} width={width.to_string()} height={size.cell.to_string()} rx={radius.round().to_string()} />
             { cell_texts(cell, left, width, *size) }
@@ -159,13 +162,13 @@ fn cell(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, cell: &Cel
 }
 
 /// A cell's term, and its command if there is room.
-fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
-    let letters = size.letters();
+fn cell_texts(cell: &LogCellView, left: f64, width: f64, size: LogRowSize) -> Html {
+    let letters = size.font_size();
     let x = left + width / 2.0;
     let y = size.cell / 2.0;
     let before = term_room(cell, size);
     let term = entry_term_text(cell.term);
-    let command = || text::shortened(&cell.text, (width - before - 8.0) / letters);
+    let command = || text_width::shortened(&cell.text, (width - before - 8.0) / letters);
     let upper = y - 0.32 * letters;
     let lower = y + 0.85 * letters;
     match (size.cell >= TWO_LINES && width >= 40.0, cell.text.is_empty() || width < 40.0) {
@@ -178,31 +181,36 @@ fn cell_texts(cell: &Cell, left: f64, width: f64, size: RowSize) -> Html {
         (false, false) => html! {
             <>{ text_at("cell-term small", left + 3.0 + before / 2.0, y + 4.0, term) }{ text_at("cell-text", x + before / 2.0, y + 5.0, command()) }</>
         },
-        (false, true) if text::width(&term) * letters > width => text_at("cell-term small", x, y + 4.0, term),
+        (false, true) if text_width::width(&term) * letters > width => {
+            text_at("cell-term small", x, y + 4.0, term)
+        }
         (false, true) => text_at("cell-term", x, y + 0.36 * letters, term),
     }
 }
 
 /// Draws a deleted entry, struck out, below its former cell.
-fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &Ghost) -> Option<Html> {
+fn draw_deleted_entry(
+    LogRowProps { row, columns, size, choose, .. }: &LogRowProps,
+    ghost: &DeletedEntry,
+) -> Option<Html> {
     let server = row.id;
     let index = ghost.index;
     let term = ghost.term;
     let (left, width) = inset(columns.span(index.0)?);
     let onclick = choose.reform(move |_: MouseEvent| {
-        Selected::Question(Question::Erased(Slot { index, log: Some(server) }).into())
+        SelectedItem::Question(RunQuestion::Erased(LogEntryRef { index, log: Some(server) }).into())
     });
 
     let (top, height) = below_cells(*size);
-    let letters = fit_letters(height);
+    let letters = fit_font_size(height);
     let named: String = say!("stage-term", term).into();
     let both = format!("{named} · {}", ghost.text);
-    let fits = |words: &str| text::width(words) * letters <= width - 4.0;
+    let fits = |words: &str| text_width::width(words) * letters <= width - 4.0;
     let words = match ghost.text.is_empty() || width < 40.0 {
         true if fits(&named) => named,
         true => term.to_string(),
         false if fits(&both) => both,
-        false => text::shortened(&ghost.text, (width - 4.0) / letters),
+        false => text_width::shortened(&ghost.text, (width - 4.0) / letters),
     };
 
     Some(html! {
@@ -216,12 +224,12 @@ fn ghost(LogRowProps { row, columns, size, choose, .. }: &LogRowProps, ghost: &G
 }
 
 /// nextIndex as an arrow at the start of its column, and matchIndex as a dot at the end of its own.
-fn progress(props: &LogRowProps, progress: Progress) -> Html {
+fn draw_progress(props: &LogRowProps, progress: FollowerProgress) -> Html {
     let LogRowProps { row, columns, size, .. } = props;
     let has_label =
         props.names_next && !props.is_gap_taken && props.ghosts.is_empty() && size.gap() >= NOTE_GAP;
     let label_x = (columns.right - columns.end_of(progress.next.prev().0) - 74.0).min(-6.0).round();
-    let Progress { next, matched, .. } = progress;
+    let FollowerProgress { next, matched, .. } = progress;
     let is_drawn = |index: u64| columns.span(index).is_some();
     let at = |index: u64, shift: f64| format!("translate({} {})", columns.end_of(index) + shift, size.cell);
 
@@ -246,20 +254,23 @@ fn progress(props: &LogRowProps, progress: Progress) -> Html {
 
 /// Draws a note on why the leader's last entry is not committed: beside the log if it fits, or else below it,
 /// or else beside it in two lines.
-fn note(LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps, waiting: Waiting) -> Html {
+fn draw_commit_note(
+    LogRowProps { row, columns, size, is_gap_taken, .. }: &LogRowProps,
+    waiting: CommitBlocker,
+) -> Html {
     let words = String::from(match waiting {
-        Waiting::Copies(count) if count.have < count.needs() => {
+        CommitBlocker::Copies(count) if count.have < count.needs() => {
             say!("log-needs", have = count.have, of = count.of, needs = count.needs())
         }
-        Waiting::Copies(count) => say!("log-needs-replies", have = count.have, of = count.of),
-        Waiting::Joint { old, new } => {
+        CommitBlocker::Copies(count) => say!("log-needs-replies", have = count.have, of = count.of),
+        CommitBlocker::Joint { old, new } => {
             say!("log-needs-joint", old = old.have, olds = old.of, new = new.have, news = new.of)
         }
-        Waiting::OwnEntry => say!("log-needs-term", term = row.term),
+        CommitBlocker::OwnEntry => say!("log-needs-term", term = row.term),
     });
 
     let end = columns.end_of(row.last.0);
-    let width = text::width(&words) * 14.0;
+    let width = text_width::width(&words) * 14.0;
     let class = if row.stuck { "log-note fault" } else { "log-note" };
     let beside = end + 8.0;
     let middle = size.cell / 2.0 + 5.0;

@@ -1,51 +1,51 @@
 //! Reads the view of the logs from the run.
 
-use super::view::{Cell, Extent, Ghost, Row, Waiting, Wanted};
+use super::view::{CommitBlocker, DeletedEntry, LogCellView, LogRowView, LogViewOptions, LogsExtent};
 use crate::i18n::say;
 use crate::kv::Op;
-use crate::questions::had;
+use crate::questions::entry_before;
 use crate::raft::{Configuration, Index, Payload, Rules, ServerId, ServerSet, Term};
 use crate::sim::{Action, EventId, Server, World};
-use crate::timeline::tape::{Class, MarkKind};
-use crate::timeline::{Run, Stamped, Start};
-use crate::ui::picture::division::{Entries, PictureContents};
+use crate::timeline::tape::{MarkClass, MarkKind};
+use crate::timeline::{Run, StartState, TimedAction};
+use crate::ui::labels::command_text;
+use crate::ui::picture::area_layout::{EntriesOrigin, PictureContents};
+use crate::ui::picture::cluster_view::source::reachable_minority;
 use crate::ui::picture::geometry::row_order;
-use crate::ui::picture::layers::Layers;
-use crate::ui::picture::majority::Count;
-use crate::ui::picture::stage::source::reaches;
-use crate::ui::state::tank::{Selected, Tank};
-use crate::ui::words::command_text;
+use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::majority::MajorityCount;
+use crate::ui::state::run_store::{RunStore, SelectedItem};
 use std::rc::Rc;
 
 /// How long a deleted entry stays visible, in virtual microseconds.
-const STAYS_US: u64 = 2_000_000;
+const DELETED_VISIBLE_US: u64 = 2_000_000;
 /// The limit on the entries that are shown for one deletion.
-const MOST: u64 = 50;
+const DELETED_MAX: u64 = 50;
 /// The maximum number of key-value pairs that are read from a server.
 const VALUES_MAX: usize = 7;
 
 /// Returns the range of indexes that the logs cover.
-pub fn extent(tank: &Tank) -> Extent {
-    let accused = tank.accused().and_then(|(_, index)| index).map(|index| index.0);
-    tank.with_shown(|run| {
+pub fn extent(run_store: &RunStore) -> LogsExtent {
+    let accused = run_store.violating_servers().and_then(|(_, index)| index).map(|index| index.0);
+    run_store.with_shown(|run| {
         let servers = run.world().servers();
         let logs =
             servers.iter().filter(|s| !s.retired).map(|s| s.node.log()).filter(|log| log.last_index().0 > 0);
         let last = logs.clone().map(|log| log.last_index().0).max().unwrap_or(0);
         let compacted = logs.map(|log| log.base_index().0).min().unwrap_or(0);
-        Extent { last, compacted, accused, is_black_box: run.world().is_black_box() }
+        LogsExtent { last, compacted, violation_index: accused, is_black_box: run.world().is_black_box() }
     })
 }
 
 /// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
-pub fn contents(tank: &Tank, is_given: bool) -> PictureContents {
-    tank.with_shown(|run| {
+pub fn contents(run_store: &RunStore, is_given: bool) -> PictureContents {
+    run_store.with_shown(|run| {
         let world = run.world();
         let mut nodes = world.servers().iter().map(|server| &server.node);
         let entries = match () {
-            () if is_given => Entries::Given,
-            () if nodes.clone().any(|node| node.log().last_index().0 > 0) => Entries::Written,
-            () => Entries::None,
+            () if is_given => EntriesOrigin::Given,
+            () if nodes.clone().any(|node| node.log().last_index().0 > 0) => EntriesOrigin::Written,
+            () => EntriesOrigin::None,
         };
         PictureContents {
             servers: world.servers().len(),
@@ -59,17 +59,17 @@ pub fn contents(tank: &Tank, is_given: bool) -> PictureContents {
 }
 
 /// Whether the run begins in a state in which a log has entries.
-pub fn begins_with_entries(tank: &Tank) -> bool {
-    tank.look(|timeline| {
+pub fn begins_with_entries(run_store: &RunStore) -> bool {
+    run_store.with_timeline(|timeline| {
         let recording = timeline.recording();
         let has_entries = |world: World| world.servers().iter().any(|s| s.node.log().last_index().0 > 0);
-        recording.start != Start::Empty && recording.start.world(&recording.setup).is_ok_and(has_entries)
+        recording.start != StartState::Empty && recording.start.world(&recording.setup).is_ok_and(has_entries)
     })
 }
 
 /// Returns why a leader's last entry is not committed yet. `None` if a rule is off, since the reason may then
 /// differ.
-fn waiting(world: &World, server: &Server) -> Option<Waiting> {
+fn commit_blocker(world: &World, server: &Server) -> Option<CommitBlocker> {
     let node = &server.node;
     let log = server.node.log();
     if !(server.up && node.is_leader() && log.last_index() > node.commit() && world.rules() == Rules::ALL_ON)
@@ -77,18 +77,18 @@ fn waiting(world: &World, server: &Server) -> Option<Waiting> {
         return None;
     }
     if log.last_term() != node.term() {
-        return Some(Waiting::OwnEntry);
+        return Some(CommitBlocker::OwnEntry);
     }
 
     let has_it =
         |other: &&Server| !other.retired && other.node.log().term_at(log.last_index()) == Some(node.term());
     let copies: ServerSet = world.servers().iter().filter(has_it).map(|other| other.node.id()).collect();
     let configuration = node.configuration();
-    let count = |voters| Count::new(copies, voters);
+    let count = |voters| MajorityCount::new(copies, voters);
     Some(if configuration.is_joint() {
-        Waiting::Joint { old: count(configuration.outgoing), new: count(configuration.voters) }
+        CommitBlocker::Joint { old: count(configuration.outgoing), new: count(configuration.voters) }
     } else {
-        Waiting::Copies(count(configuration.voters))
+        CommitBlocker::Copies(count(configuration.voters))
     })
 }
 
@@ -101,7 +101,7 @@ fn values(server: &Server) -> Vec<String> {
 /// Whether a server is down, or has not learnt a commitIndex since it restarted.
 fn has_lost_commit(run: &Run, server: &Server) -> bool {
     let node = &server.node;
-    let restarts = |done: &Stamped| done.action == Action::Restart { server: node.id() };
+    let restarts = |done: &TimedAction| done.action == Action::Restart { server: node.id() };
     !server.up || node.commit() == node.log().base_index() && run.actions().iter().any(restarts)
 }
 
@@ -110,16 +110,19 @@ fn is_committed(run: &Run, index: Index, term: Term) -> bool {
 }
 
 /// The leader whose nextIndex and matchIndex are shown: the selected one, else that of the latest term.
-fn leader(servers: &[Server], selected: Option<Selected>) -> Option<&Server> {
+fn leader(servers: &[Server], selected: Option<SelectedItem>) -> Option<&Server> {
     let leaders = servers.iter().filter(|s| s.up && s.node.is_leader());
-    leaders.max_by_key(|s| (selected == Some(Selected::Server(s.node.id())), s.node.term()))
+    leaders.max_by_key(|s| (selected == Some(SelectedItem::Server(s.node.id())), s.node.term()))
 }
 
 /// Returns a row for each server, with the entries from `first` to `last`.
-pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -> Vec<Rc<Row>> {
-    let selected = tank.selected();
-    let (accused, accused_index) = tank.accused().unwrap_or_default();
-    tank.with_shown(|run| {
+pub fn rows(
+    run_store: &RunStore,
+    &LogViewOptions { first, last, by_sides, detailed }: &LogViewOptions,
+) -> Vec<Rc<LogRowView>> {
+    let selected = run_store.selected();
+    let (accused, accused_index) = run_store.violating_servers().unwrap_or_default();
+    run_store.with_shown(|run| {
         let world = run.world();
         let servers = run.world().servers();
         let detailed = detailed && !world.is_black_box();
@@ -132,8 +135,8 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
             let id = node.id();
             if server.retired {
                 // The server has lost its disk, and with it its log.
-                let chosen = selected == Some(Selected::Server(id));
-                return Rc::new(Row { retired: true, chosen, ..Row::unknown(id) });
+                let chosen = selected == Some(SelectedItem::Server(id));
+                return Rc::new(LogRowView { retired: true, chosen, ..LogRowView::unknown(id) });
             }
 
             let has_forgotten = node.log().last_index() > node.commit() && has_lost_commit(run, server);
@@ -142,40 +145,40 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
                 let entry = node.log().get(index)?;
                 let (configuration, text) = match &entry.payload {
                     Payload::Configuration(new) => {
-                        (true, change_text(&before(servers, index, entry.term), new))
+                        (true, change_text(&configuration_before(servers, index, entry.term), new))
                     }
-                    payload => (false, text_in(&mut texts, (index.0 - first) as usize, payload)),
+                    payload => (false, cached_text(&mut texts, (index.0 - first) as usize, payload)),
                 };
-                Some(Cell {
+                Some(LogCellView {
                     index,
                     term: entry.term,
                     text,
                     configuration,
-                    accused: accused.contains(id) && accused_index == Some(index),
+                    in_violation: accused.contains(id) && accused_index == Some(index),
                     committed: index <= node.commit(),
                     is_forgotten: index > node.commit()
                         && has_forgotten
                         && is_committed(run, index, entry.term),
                     durable: !detailed || index <= node.durable_index(),
-                    selected: selected == Some(Selected::Entry(id, index)),
+                    selected: selected == Some(SelectedItem::Entry(id, index)),
                 })
             });
 
-            Rc::new(Row {
+            Rc::new(LogRowView {
                 up: server.up,
                 leads: server.up && node.is_leader(),
                 term: node.term(),
                 last: node.log().last_index(),
                 compacted: node.log().base_index(),
-                waiting: waiting(world, server).filter(|_| node.log().last_index().0 <= last),
-                stuck: reaches(world, server).is_some(),
+                waiting: commit_blocker(world, server).filter(|_| node.log().last_index().0 <= last),
+                stuck: reachable_minority(world, server).is_some(),
                 values: values(server),
                 cells: cells.collect(),
                 progress: leader
                     .filter(|leader| leader.node.configuration().members().contains(id))
                     .and_then(|leader| leader.node.progress(id)),
-                chosen: selected == Some(Selected::Server(id)),
-                ..Row::unknown(id)
+                chosen: selected == Some(SelectedItem::Server(id)),
+                ..LogRowView::unknown(id)
             })
         };
 
@@ -185,7 +188,7 @@ pub fn rows(tank: &Tank, &Wanted { first, last, by_sides, detailed }: &Wanted) -
 }
 
 /// The text of an entry, from the row above if that has the same entry in this column.
-fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
+fn cached_text(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &Payload) -> String {
     above.resize(above.len().max(column + 1), None);
     above[column].take_if(|(known, _)| known != payload);
     above[column].get_or_insert_with(|| (payload.clone(), command_text(payload))).1.clone()
@@ -193,7 +196,7 @@ fn text_in(above: &mut Vec<Option<(Payload, String)>>, column: usize, payload: &
 
 /// Returns the configuration before an entry, from any log that has both. A server that was added later may
 /// not know the earlier one.
-fn before(servers: &[Server], index: Index, term: Term) -> Configuration {
+fn configuration_before(servers: &[Server], index: Index, term: Term) -> Configuration {
     let has = servers.iter().map(|s| s.node.log()).filter(|log| log.term_at(index) == Some(term));
     let known = has.map(|log| *log.configuration_at(index.prev())).find(|known| !known.members().is_empty());
     known.unwrap_or_default()
@@ -216,12 +219,12 @@ fn change_text(old: &Configuration, new: &Configuration) -> String {
 }
 
 /// Returns the recent truncations of logs: the server, the first deleted index, and the event.
-pub fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
-    let shown = tank.with_shown(|run| run.world().events());
-    tank.look(|timeline| {
+pub fn deletions(run_store: &RunStore) -> Vec<(ServerId, Index, EventId)> {
+    let shown = run_store.with_shown(|run| run.world().events());
+    run_store.with_timeline(|timeline| {
         let world = timeline.run().world();
-        let marks = timeline.tape().marks(Class::Deleted);
-        let old = marks.count_while(|mark| mark.at_us + STAYS_US < world.now_us());
+        let marks = timeline.term_history().marks(MarkClass::Deleted);
+        let old = marks.count_while(|mark| mark.at_us + DELETED_VISIBLE_US < world.now_us());
         let lately = marks.from(old).take_while(|mark| mark.after <= shown);
         let deletion = |what| match what {
             MarkKind::Deleted { server, from } => Some((server, from)),
@@ -237,17 +240,21 @@ pub fn deletions(tank: &Tank) -> Vec<(ServerId, Index, EventId)> {
 }
 
 /// The entries that these deletions have removed. Finding them is costly.
-pub fn ghosts(tank: &Tank, deletions: &[(ServerId, Index, EventId)], layers: Option<&Layers>) -> Vec<Ghost> {
+pub fn deleted_entries(
+    run_store: &RunStore,
+    deletions: &[(ServerId, Index, EventId)],
+    layers: Option<&LessonLayers>,
+) -> Vec<DeletedEntry> {
     let of = |&(server, from, event): &(ServerId, Index, EventId)| {
-        tank.with(|run| {
+        run_store.with_run(|run| {
             let last = run.event(event).and_then(|event| Some(event.change.as_ref()?.before.last_index));
-            let indices = from.0..=last.unwrap_or(from).0.min(from.0 + MOST);
+            let indices = from.0..=last.unwrap_or(from).0.min(from.0 + DELETED_MAX);
             let ghost = |index| {
-                let (term, text) = had(run, server, index, event)?;
+                let (term, text) = entry_before(run, server, index, event)?;
                 let is_placeholder = Op::Submit { text: text.clone() }.is_placeholder();
                 let mut text = if is_placeholder { String::new() } else { text };
-                layers.iter().for_each(|layers| layers.fill(index, term, &mut text));
-                Some(Ghost { server, index, term, text })
+                layers.iter().for_each(|layers| layers.fill_command(index, term, &mut text));
+                Some(DeletedEntry { server, index, term, text })
             };
             indices.map(Index).filter_map(ghost).collect::<Vec<_>>()
         })
@@ -258,20 +265,20 @@ pub fn ghosts(tank: &Tank, deletions: &[(ServerId, Index, EventId)], layers: Opt
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::Change;
+    use crate::raft::ConfigChange;
 
-    fn waits(state: &str) -> Option<Waiting> {
-        let world = Start::State(state.into()).world(&crate::sim::Setup::new(5, 1)).unwrap();
-        waiting(&world, &world.servers()[0])
+    fn waits(state: &str) -> Option<CommitBlocker> {
+        let world = StartState::State(state.into()).world(&crate::sim::Setup::new(5, 1)).unwrap();
+        commit_blocker(&world, &world.servers()[0])
     }
 
     #[test]
     fn copies_are_counted_only_for_an_entry_of_the_leaders_term() {
         let others = "S2:F4 12 / S3:F4 12 / S4:F4 1 / S5:F4 1";
-        assert_eq!(waits(&format!("S1:L4 12 c1 / {others}")), Some(Waiting::OwnEntry));
+        assert_eq!(waits(&format!("S1:L4 12 c1 / {others}")), Some(CommitBlocker::OwnEntry));
         assert_eq!(
             waits(&format!("S1:L4 124 c1 / {others}")),
-            Some(Waiting::Copies(Count { have: 1, of: 5 }))
+            Some(CommitBlocker::Copies(MajorityCount { have: 1, of: 5 }))
         );
         assert_eq!(waits(&format!("S1:F4 12 c1 / {others}")), None);
         assert_eq!(waits("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 / S5:F1"), None);
@@ -281,18 +288,18 @@ mod tests {
     fn a_change_is_told_in_a_few_letters() {
         let id = |n| ServerId::new(n).unwrap();
         let three = Configuration::of_first(3);
-        let joint = Change::Joint {
+        let joint = ConfigChange::Joint {
             voters: Configuration::of_first(2).voters,
             learners: Default::default(),
             manual: false,
         };
         let table = [
-            (three, Change::Add(id(4)), "+S4"),
-            (three, Change::Learner(id(5)), "~S5"),
-            (three, Change::Learner(id(3)), "~S3"),
-            (three, Change::Remove(id(2)), "−S2"),
+            (three, ConfigChange::Add(id(4)), "+S4"),
+            (three, ConfigChange::Learner(id(5)), "~S5"),
+            (three, ConfigChange::Learner(id(3)), "~S3"),
+            (three, ConfigChange::Remove(id(2)), "−S2"),
             (three, joint, "joint"),
-            (three.changed_by(joint).unwrap(), Change::Leave, "C new"),
+            (three.changed_by(joint).unwrap(), ConfigChange::Leave, "C new"),
         ];
         for (old, change, text) in table {
             assert_eq!(change_text(&old, &old.changed_by(change).unwrap()), text);

@@ -1,15 +1,15 @@
 //! The plain data from which the logs are drawn. It comes from a run (`source.rs`) or, with gaps, from
 //! another system's imported files.
 
-use crate::i18n::Arg;
-use crate::raft::{Index, Progress, ServerId, Term};
-use crate::ui::picture::layers::Layers;
-use crate::ui::picture::majority::Count;
+use crate::i18n::TextArgument;
+use crate::raft::{FollowerProgress, Index, ServerId, Term};
+use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::picture::majority::MajorityCount;
 use std::rc::Rc;
 
 /// An entry in a log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cell {
+pub struct LogCellView {
     pub index: Index,
     pub term: Term,
     /// The entry's command, or empty if it has none.
@@ -22,14 +22,14 @@ pub struct Cell {
     /// Whether the entry is a membership change.
     pub configuration: bool,
     /// Whether the entry is involved in a violation of a property.
-    pub accused: bool,
+    pub in_violation: bool,
 }
 
-impl Cell {
+impl LogCellView {
     /// An ordinary entry that is on disk, and not known to be committed.
     #[must_use]
-    pub fn new(index: Index, term: Term, text: String) -> Cell {
-        Cell {
+    pub fn new(index: Index, term: Term, text: String) -> LogCellView {
+        LogCellView {
             index,
             term,
             text,
@@ -38,18 +38,18 @@ impl Cell {
             durable: true,
             selected: false,
             configuration: false,
-            accused: false,
+            in_violation: false,
         }
     }
 }
 
 /// The condition that a leader's last entry still needs in order to be committed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Waiting {
+pub enum CommitBlocker {
     /// A majority of copies, and their replies (§5.3).
-    Copies(Count),
+    Copies(MajorityCount),
     /// A majority of the old and of the new voters (§6).
-    Joint { old: Count, new: Count },
+    Joint { old: MajorityCount, new: MajorityCount },
     /// An entry of the leader's own term, since entries of earlier terms are not committed by counting copies
     /// (§5.4.2).
     OwnEntry,
@@ -57,7 +57,7 @@ pub enum Waiting {
 
 /// One server's log, as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Row {
+pub struct LogRowView {
     pub id: ServerId,
     /// The server's name, if it is not S1, S2 and so on.
     pub name: Option<Rc<str>>,
@@ -68,22 +68,22 @@ pub struct Row {
     pub last: Index,
     /// The last index that a snapshot has replaced (§7).
     pub compacted: Index,
-    pub cells: Vec<Cell>,
+    pub cells: Vec<LogCellView>,
     /// The nextIndex and matchIndex that the displayed leader has for this server.
-    pub progress: Option<Progress>,
+    pub progress: Option<FollowerProgress>,
     pub chosen: bool,
-    pub waiting: Option<Waiting>,
+    pub waiting: Option<CommitBlocker>,
     /// Whether the server is a leader that cannot reach a majority.
     pub stuck: bool,
     /// The first values of the server's state machine, as `x = 1`.
     pub values: Vec<String>,
 }
 
-impl Row {
+impl LogRowView {
     /// The row of a server of which nothing is known.
     #[must_use]
-    pub fn unknown(id: ServerId) -> Row {
-        Row {
+    pub fn unknown(id: ServerId) -> LogRowView {
+        LogRowView {
             id,
             name: None,
             up: false,
@@ -102,47 +102,47 @@ impl Row {
     }
 
     /// Returns the server's name as an argument of a message.
-    pub(super) fn server(&self) -> Arg {
-        self.name.as_deref().map_or_else(|| self.id.into(), Arg::from)
+    pub(super) fn server(&self) -> TextArgument {
+        self.name.as_deref().map_or_else(|| self.id.into(), TextArgument::from)
     }
 
     /// Returns the deleted entries to draw in this row. A server that has lost its disk shows none.
-    pub fn haunted_by(&self, ghosts: &[Ghost]) -> Vec<Ghost> {
+    pub fn deleted_entries(&self, ghosts: &[DeletedEntry]) -> Vec<DeletedEntry> {
         if self.retired {
             Vec::new()
         } else {
-            of_log(ghosts, self.id, |index| Some(self.cell(index.0)?.term))
+            deleted_from_log(ghosts, self.id, |index| Some(self.cell(index.0)?.term))
         }
     }
 
     /// The entry in a column. Cells have consecutive indexes.
-    pub(super) fn cell(&self, index: u64) -> Option<&Cell> {
+    pub(super) fn cell(&self, index: u64) -> Option<&LogCellView> {
         self.cells.get(usize::try_from(index.checked_sub(self.cells.first()?.index.0)?).ok()?)
     }
 }
 
 /// Gives entries without a command the ones that a lesson names.
-pub fn fill_values(rows: &mut [Rc<Row>], layers: &Layers) {
+pub fn fill_values(rows: &mut [Rc<LogRowView>], layers: &LessonLayers) {
     let cells = rows.iter_mut().flat_map(|row| &mut Rc::make_mut(row).cells);
-    cells.for_each(|cell| layers.fill(cell.index, cell.term, &mut cell.text));
+    cells.for_each(|cell| layers.fill_command(cell.index, cell.term, &mut cell.text));
 }
 
 /// The range of indexes that the servers' logs cover.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Extent {
+pub struct LogsExtent {
     /// The last index of the longest log.
     pub last: u64,
     /// The last index that all non-empty logs have compacted.
     pub compacted: u64,
     /// The index at which a property is violated.
-    pub accused: Option<u64>,
+    pub violation_index: Option<u64>,
     /// Whether the rows show only what was applied.
     pub is_black_box: bool,
 }
 
 /// Which part of the logs is drawn, and how.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Wanted {
+pub struct LogViewOptions {
     pub first: u64,
     pub last: u64,
     /// Whether the rows of one side of a partition stay together.
@@ -153,7 +153,7 @@ pub struct Wanted {
 
 /// An entry that was recently deleted from a log. It stays visible for a while, struck out.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ghost {
+pub struct DeletedEntry {
     /// The server from whose log the entry was deleted.
     pub server: ServerId,
     pub index: Index,
@@ -164,9 +164,13 @@ pub struct Ghost {
 
 /// Selects one server's deleted entries, except those that are back in its log. `now` returns the current
 /// term at an index.
-fn of_log(ghosts: &[Ghost], server: ServerId, now: impl Fn(Index) -> Option<Term>) -> Vec<Ghost> {
+fn deleted_from_log(
+    ghosts: &[DeletedEntry],
+    server: ServerId,
+    now: impl Fn(Index) -> Option<Term>,
+) -> Vec<DeletedEntry> {
     let own = ghosts.iter().filter(|ghost| ghost.server == server && now(ghost.index) != Some(ghost.term));
-    let mut shown: Vec<Ghost> = Vec::new();
+    let mut shown: Vec<DeletedEntry> = Vec::new();
     // Keep only the latest deletion at each index.
     for ghost in own {
         shown.retain(|other| other.index != ghost.index);

@@ -1,15 +1,15 @@
 //! Reads the view of the time bar from the run.
 
 use crate::raft::Term;
-use crate::timeline::tape::{Class, MarkKind};
-use crate::ui::state::tank::Tank;
+use crate::timeline::tape::{MarkClass, MarkKind};
+use crate::ui::state::run_store::RunStore;
 
 /// The number of latest terms that are coloured.
 const TERMS_MAX: usize = 40;
 
 /// The data from which the time bar is drawn.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Bar {
+pub struct TimeBarView {
     /// The number of events up to the current moment, and the number of all known events.
     pub events: u64,
     pub known: u64,
@@ -19,18 +19,18 @@ pub struct Bar {
     pub leaders: Vec<(u64, Term)>,
 }
 
-pub fn bar(tank: &Tank) -> Bar {
-    tank.look(|timeline| {
+pub fn bar(run_store: &RunStore) -> TimeBarView {
+    run_store.with_timeline(|timeline| {
         let world = timeline.run().world();
-        let marks = timeline.tape().marks(Class::Leader);
+        let marks = timeline.term_history().marks(MarkClass::Leader);
         let leaders = marks.from(marks.len().saturating_sub(TERMS_MAX)).filter_map(|mark| match mark.what {
             MarkKind::Leader { term, .. } => Some((mark.after, term)),
             _ => None,
         });
-        Bar {
+        TimeBarView {
             events: world.events(),
             known: timeline.events_known(),
-            paused_us: (!tank.is_playing()).then(|| world.now_us()),
+            paused_us: (!run_store.is_playing()).then(|| world.now_us()),
             leaders: leaders.collect(),
         }
     })

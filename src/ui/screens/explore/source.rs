@@ -1,10 +1,10 @@
 //! Chooses which cluster commands Explore shows while the tools are closed.
 
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 
 /// Returns the names of the cluster commands that are relevant to the run's current state.
-pub fn sensible(tank: &Tank) -> Vec<&'static str> {
-    let (stopped, cut, manual) = tank.with(|run| {
+pub fn relevant_commands(run_store: &RunStore) -> Vec<&'static str> {
+    let (stopped, cut, manual) = run_store.with_run(|run| {
         let world = run.world();
         let stopped = world.servers().iter().any(|server| !server.is_active() && !server.retired);
         (stopped, world.network().any_cut(), world.is_manual())

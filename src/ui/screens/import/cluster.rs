@@ -1,33 +1,39 @@
 //! Draws the imported cluster at one step, with a line from each follower to its leader.
 
-use super::part::{PartProps, rows};
+use super::panel_props::{ImportPanelProps, rows};
 use crate::i18n::say;
-use crate::import::Field;
-use crate::import::view::Row;
+use crate::import::ServerStateField;
+use crate::import::view::ImportedServerView;
 use crate::raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
-use crate::ui::picture::geometry::{Geometry, Room, StageLayout};
-use crate::ui::picture::stage::server::ServerGlyph;
-use crate::ui::picture::stage::view::{ServerView, Vote};
-use crate::ui::words::term_class;
+use crate::ui::labels::term_class;
+use crate::ui::picture::cluster_view::server::ServerGlyph;
+use crate::ui::picture::cluster_view::view::{ServerView, VoteStatus};
+use crate::ui::picture::geometry::{ClusterGeometry, ClusterLayout, PixelSize};
 use yew::prelude::*;
 
 /// The size of the cluster's picture.
-const ROOM: Room = Room { width: 440.0, height: 360.0 };
+const ROOM: PixelSize = PixelSize { width: 440.0, height: 360.0 };
 
 /// Builds the view of a server from the values that its files provide.
-fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> ServerView {
+fn server_view(
+    id: ServerId,
+    geometry: ClusterGeometry,
+    name: &str,
+    rows: &[Option<&ImportedServerView>],
+) -> ServerView {
     let unknown = ServerView { name: Some(name.to_owned().into()), ..ServerView::unknown(id, geometry) };
     let Some(row) = rows[id.slot()] else { return unknown };
     let standing = &row.standing;
     // Count only the votes that are known to be for this server in its current term.
     let vote = |voter: ServerId| {
         let theirs = &rows[voter.slot()]?.standing;
-        (theirs.term == standing.term && theirs.vote == Some(standing.server)).then_some((voter, Vote::Have))
+        (theirs.term == standing.term && theirs.vote == Some(standing.server))
+            .then_some((voter, VoteStatus::Granted))
     };
     let leads = standing.leader == Some(standing.server);
     ServerView {
         role: if leads { Some(RoleName::Leader) } else { standing.role.map(RoleName::from) },
-        term: row.place(Field::Term).map(|_| Term(standing.term)),
+        term: row.place(ServerStateField::Term).map(|_| Term(standing.term)),
         log: standing.commit.zip(standing.last).map(|(commit, last)| (Index(commit), Index(last))),
         votes: if leads { Vec::new() } else { ServerId::first(geometry.servers).filter_map(vote).collect() },
         ..unknown
@@ -36,24 +42,24 @@ fn seen(id: ServerId, geometry: Geometry, name: &str, rows: &[Option<&Row>]) -> 
 
 /// The picture of the imported cluster. Clicking a server shows it in the inspector.
 #[component]
-pub fn Cluster(props: &PartProps) -> Html {
+pub fn ImportedCluster(props: &ImportPanelProps) -> Html {
     let view = props.view();
     let Some(count) = u8::try_from(view.servers.len()).ok().filter(|count| *count <= MAX_SERVERS) else {
         return Html::default();
     };
 
-    let geometry = Geometry::new(count, StageLayout::ring(ROOM));
+    let geometry = ClusterGeometry::new(count, ClusterLayout::ring(ROOM));
     let rows = rows(view, props.step);
     let step = &view.steps[props.step];
     let server = |(id, name): (ServerId, &String)| ServerView {
         selected: id.slot() == props.server,
-        accused: step.violates && id.slot() == step.server as usize,
-        ..seen(id, geometry, name, &rows)
+        in_violation: step.violates && id.slot() == step.server as usize,
+        ..server_view(id, geometry, name, &rows)
     };
     let servers: Vec<ServerView> = ServerId::first(count).zip(&view.servers).map(server).collect();
     let places: Vec<_> = servers.iter().map(|server| server.place).collect();
 
-    let follows = |row: &&Row| {
+    let follows = |row: &&ImportedServerView| {
         let from = row.standing.server;
         let to = row.standing.leader?;
         let a = places[from as usize];
@@ -69,7 +75,7 @@ pub fn Cluster(props: &PartProps) -> Html {
     let choose = props.inspect.reform(|id: ServerId| id.slot());
     let on_down = choose.reform(|(id, _): (ServerId, PointerEvent)| id);
     html! {
-        <svg class="stage foreign-stage" viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.letters.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}>
+        <svg class="stage foreign-stage" viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}>
             <g>{ for rows.iter().flatten().filter_map(follows) }</g>
             <g>{ for servers.iter().map(|server| html! {
                 <ServerGlyph key={server.id.number()} server={server.clone()} {geometry} places={places.clone()}

@@ -1,11 +1,11 @@
 //! The space-time diagram around the chosen step: a lane for each server, a column for each event, an arrow for each message.
 
-use super::part::{LEFT, PartProps};
-use crate::i18n::{Said, say};
-use crate::import::View;
-use crate::import::diagram::{Arrow, Point, point_of};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::words::clip;
+use super::panel_props::{ImportPanelProps, LEFT};
+use crate::i18n::{LocalizedText, say};
+use crate::import::ClusterLogView;
+use crate::import::diagram::{ImportedDiagramEvent, ImportedMessageArrow, point_of};
+use crate::ui::labels::clip;
+use crate::ui::widgets::localized_html::IntoHtml;
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -19,20 +19,20 @@ const LABELS: f64 = 104.0;
 const RADIUS: f64 = 5.0;
 
 /// The visible columns of the diagram.
-struct Window<'a> {
-    view: &'a View,
+struct ImportedDiagramViewport<'a> {
+    view: &'a ClusterLogView,
     columns: Range<usize>,
     /// The chosen event.
     cursor: usize,
 }
 
 /// Returns the index of the step that describes an event, if it is a key event.
-fn step_of(view: &View, point: &Point) -> Option<usize> {
+fn step_of(view: &ClusterLogView, point: &ImportedDiagramEvent) -> Option<usize> {
     // The last step only says that the files end.
     view.steps.split_last()?.1.iter().position(|step| step.fact == point.fact)
 }
 
-fn sentence<'a>(view: &'a View, point: &'a Point) -> &'a str {
+fn sentence<'a>(view: &'a ClusterLogView, point: &'a ImportedDiagramEvent) -> &'a str {
     let told = || view.steps.iter().find(|step| step.fact == point.fact).map(|step| step.sentence.as_str());
     point.sentence.as_deref().or_else(told).unwrap_or_default()
 }
@@ -41,11 +41,11 @@ fn middle(lane: usize) -> f64 {
     (lane as f64 + 0.5) * LANE
 }
 
-impl<'a> Window<'a> {
-    fn around(view: &'a View, cursor: usize, width: f64) -> Window<'a> {
+impl<'a> ImportedDiagramViewport<'a> {
+    fn around(view: &'a ClusterLogView, cursor: usize, width: f64) -> ImportedDiagramViewport<'a> {
         let count = (((width - LEFT) / COLUMN) as usize).min(view.diagram.len());
         let first = cursor.saturating_sub(count / 2).min(view.diagram.len() - count);
-        Window { view, columns: first..first + count, cursor }
+        ImportedDiagramViewport { view, columns: first..first + count, cursor }
     }
 
     /// Returns the y coordinate below the last lane.
@@ -60,13 +60,13 @@ impl<'a> Window<'a> {
     }
 
     /// Returns the arrows that begin or end in a visible column, each with its target.
-    fn arrows(&self) -> impl Iterator<Item = (Arrow, usize)> {
+    fn arrows(&self) -> impl Iterator<Item = (ImportedMessageArrow, usize)> {
         let points = self.view.diagram.iter().enumerate().skip(self.columns.start);
         let all = points.flat_map(|(to, point)| point.arrows.iter().map(move |arrow| (*arrow, to)));
         all.filter(|(arrow, to)| self.columns.contains(&arrow.from) || self.columns.contains(to))
     }
 
-    fn arrow(&self, Arrow { from, certain }: Arrow, to: usize) -> Html {
+    fn arrow(&self, ImportedMessageArrow { from, certain }: ImportedMessageArrow, to: usize) -> Html {
         let ((x, y), (to_x, to_y)) = (self.place(from), self.place(to));
         let length = (to_x - x).hypot(to_y - y) - RADIUS;
         let angle = (to_y - y).atan2(to_x - x).to_degrees();
@@ -119,7 +119,7 @@ impl<'a> Window<'a> {
     /// Draws the selected event's description, with buttons for the previous and the next event.
     fn caption(&self, pick: &Callback<usize>) -> Html {
         let point = &self.view.diagram[self.cursor];
-        let go = |to: usize, label: Said, sign: &'static str| {
+        let go = |to: usize, label: LocalizedText, sign: &'static str| {
             let onclick = pick.reform(move |_: MouseEvent| to);
             html! { <button type="button" class="button icon" aria-label={String::from(label)} {onclick}>{ sign }</button> }
         };
@@ -147,7 +147,7 @@ impl<'a> Window<'a> {
 /// The space-time diagram, or a note that the files have no messages. Selecting a key event jumps to its
 /// step.
 #[component]
-pub fn Diagram(props: &PartProps) -> Html {
+pub fn ImportedDiagram(props: &ImportPanelProps) -> Html {
     let view = props.view();
     let now = (props.at, props.step);
     // A message between two steps stays chosen until the step changes.
@@ -169,6 +169,6 @@ pub fn Diagram(props: &PartProps) -> Html {
         }
     });
 
-    let window = Window::around(view, cursor, props.width);
+    let window = ImportedDiagramViewport::around(view, cursor, props.width);
     html! { <>{ window.picture(props.width, &pick) }{ window.caption(&pick) }{ window.notes() }</> }
 }

@@ -3,18 +3,18 @@
 use crate::i18n::say;
 use crate::ui::browser::hooks::{clone, use_svg_url};
 use crate::ui::browser::{dom, files};
-use crate::ui::pieces::fields::submitted;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::use_tank;
-use crate::ui::state::tank::Tone;
-use crate::ui::work::news::{Judged, Judging, News};
+use crate::ui::jobs::job_update::{HistoryCheckProgress, HistoryCheckReport, JobUpdate};
+use crate::ui::state::hooks::use_run_store;
+use crate::ui::state::run_store::NoticeKind;
+use crate::ui::widgets::fields::submitted;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct JudgementProps {
+pub struct HistoryCheckPanelProps {
     /// The file's name.
     pub name: String,
-    pub news: Option<News>,
+    pub news: Option<JobUpdate>,
     /// Repeats the check with this initial value for every key.
     pub restart: Callback<Option<String>>,
     pub close: Callback<()>,
@@ -22,19 +22,19 @@ pub struct JudgementProps {
 
 /// The progress of the check, and then its verdict.
 #[component]
-pub fn Judgement(props: &JudgementProps) -> Html {
+pub fn HistoryCheckPanel(props: &HistoryCheckPanelProps) -> Html {
     let onsubmit = props.restart.reform(|event: SubmitEvent| {
         submitted(&event).map(|value| value.trim().to_owned()).filter(|value| !value.is_empty())
     });
     let cancel = props.close.reform(|_: MouseEvent| ());
     let shown = match &props.news {
-        Some(News::Judged(judged)) => {
-            html! { <Verdict judged={(**judged).clone()} name={props.name.clone()} /> }
+        Some(JobUpdate::Judged(judged)) => {
+            html! { <HistoryVerdictPanel judged={(**judged).clone()} name={props.name.clone()} /> }
         }
-        Some(News::Failed(why)) => html! { <p class="trouble" role="alert">{ why }</p> },
+        Some(JobUpdate::Failed(why)) => html! { <p class="trouble" role="alert">{ why }</p> },
         news => {
-            let Judging { judged, keys, steps } =
-                if let Some(News::Judging(at)) = news { *at } else { Judging::default() };
+            let HistoryCheckProgress { judged, keys, steps } =
+                if let Some(JobUpdate::Judging(at)) = news { *at } else { HistoryCheckProgress::default() };
             html! {
                 <div class="judging">
                     <p role="status">{ (if keys == 0 { say!("history-reading") } else { say!("history-judging", judged, keys, steps) }).into_html() }</p>
@@ -58,16 +58,16 @@ pub fn Judgement(props: &JudgementProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct VerdictProps {
-    judged: Judged,
+struct HistoryVerdictPanelProps {
+    judged: HistoryCheckReport,
     name: String,
 }
 
 /// The verdict, its reason, and the picture.
 #[component]
-fn Verdict(props: &VerdictProps) -> Html {
-    let Judged { title, reason, notes, drawing, stuck_at, file } = &props.judged;
-    let tank = use_tank();
+fn HistoryVerdictPanel(props: &HistoryVerdictPanelProps) -> Html {
+    let HistoryCheckReport { title, reason, notes, drawing, stuck_at, file } = &props.judged;
+    let run_store = use_run_store();
     let src = use_svg_url(Some(drawing.clone()));
     let onload = clone!([stuck_at = *stuck_at], move |event: Event| {
         if let (Some(room), Some(stuck_at)) = (dom::closest(&event, ".judged-picture"), stuck_at) {
@@ -76,8 +76,8 @@ fn Verdict(props: &VerdictProps) -> Html {
         }
     });
     let save = clone!([file, name = format!("{}.svg", props.name)], move |_: MouseEvent| {
-        if files::offer_as(&file.as_str().into(), "image/svg+xml", &name).is_err() {
-            tank.notify(Tone::Trouble, say!("run-not-saved"));
+        if files::download_as(&file.as_str().into(), "image/svg+xml", &name).is_err() {
+            run_store.notify(NoticeKind::Error, say!("run-not-saved"));
         }
     });
 

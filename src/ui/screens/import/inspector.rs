@@ -1,33 +1,35 @@
 //! Shows an imported server's state at one step, with the source location of each value.
 
-use super::part::{PartProps, rows};
+use super::panel_props::{ImportPanelProps, rows};
 use crate::i18n::say;
-use crate::import::view::Row;
-use crate::import::{Field, Server, Standing, View};
+use crate::import::view::ImportedServerView;
+use crate::import::{ClusterLogView, ImportedServerState, ServerIndex, ServerStateField};
 use crate::ui::browser::hooks::use_element;
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// Returns the next step that concerns `server`, wrapping around at the end.
-fn next_of(view: &View, server: usize, now: usize) -> Option<usize> {
+fn next_of(view: &ClusterLogView, server: usize, now: usize) -> Option<usize> {
     let own = |step: &usize| view.steps[*step].server as usize == server;
     (now + 1..view.steps.len()).find(own).or_else(|| (0..now).find(own))
 }
 
-fn value(view: &View, standing: &Standing, field: Field) -> Option<String> {
-    let name = |server: Server| view.servers.get(server as usize).cloned();
+fn value(view: &ClusterLogView, standing: &ImportedServerState, field: ServerStateField) -> Option<String> {
+    let name = |server: ServerIndex| view.servers.get(server as usize).cloned();
     match field {
-        Field::Term => Some(standing.term.to_string()),
-        Field::Role => standing.role.map(|role| say!("foreign-page-role", role = format!("{role:?}")).into()),
-        Field::Leader => standing.leader.and_then(name),
-        Field::Vote => standing.vote.and_then(name),
-        Field::Last => standing.last.map(|index| index.to_string()),
-        Field::Commit => standing.commit.map(|index| index.to_string()),
+        ServerStateField::Term => Some(standing.term.to_string()),
+        ServerStateField::Role => {
+            standing.role.map(|role| say!("foreign-page-role", role = format!("{role:?}")).into())
+        }
+        ServerStateField::Leader => standing.leader.and_then(name),
+        ServerStateField::Vote => standing.vote.and_then(name),
+        ServerStateField::Last => standing.last.map(|index| index.to_string()),
+        ServerStateField::Commit => standing.commit.map(|index| index.to_string()),
     }
 }
 
-fn line(view: &View, row: Option<&Row>, field: Field) -> Html {
+fn line(view: &ClusterLogView, row: Option<&ImportedServerView>, field: ServerStateField) -> Html {
     let known = row.and_then(|row| value(view, &row.standing, field).zip(row.place(field)));
     html! {
         <tr>
@@ -43,7 +45,7 @@ fn line(view: &View, row: Option<&Row>, field: Field) -> Html {
 
 /// A table of the selected server's state.
 #[component]
-pub fn Inspector(props: &PartProps) -> Html {
+pub fn ImportedServerInspector(props: &ImportPanelProps) -> Html {
     let view = props.view();
     let row = rows(view, props.step).get(props.server).copied().flatten();
     let onchange = props.inspect.reform(|event: Event| value_of(&event).parse().unwrap_or(0));
@@ -62,7 +64,7 @@ pub fn Inspector(props: &PartProps) -> Html {
                 { for view.servers.iter().enumerate().map(|(n, name)| html! { <option key={n} value={n.to_string()}>{ name }</option> }) }
             </select>
             if let Some(onclick) = next { <button type="button" class="button small" {onclick}>{ say!("foreign-page-server-next").into_html() }</button> }
-            <table><tbody>{ for Field::ALL.map(|field| line(view, row, field)) }</tbody></table>
+            <table><tbody>{ for ServerStateField::ALL.map(|field| line(view, row, field)) }</tbody></table>
         </div>
     }
 }

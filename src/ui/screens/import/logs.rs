@@ -1,28 +1,28 @@
 //! Draws the imported servers' logs at one step. If the files have no entries, it shows only each log's
 //! length.
 
-use super::part::{LEFT, PartProps, rows};
+use super::panel_props::{ImportPanelProps, LEFT, rows};
 use crate::i18n::say;
-use crate::import::account::Kind;
+use crate::import::cluster_log::ImportedEntryKind;
 use crate::import::view;
 use crate::raft::{Index, MAX_SERVERS, ServerId, Term};
-use crate::ui::picture::geometry::RowSize;
-use crate::ui::picture::logs::columns::Columns;
-use crate::ui::picture::logs::indexes;
+use crate::ui::labels::{clip_name, term_class};
+use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::logs::columns::LogColumns;
+use crate::ui::picture::logs::draw_indexes;
 use crate::ui::picture::logs::row::LogRow;
-use crate::ui::picture::logs::view::{Cell, Row};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::words::{clip_name, term_class};
+use crate::ui::picture::logs::view::{LogCellView, LogRowView};
+use crate::ui::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const SIZE: RowSize = RowSize { head: 20.0, pitch: 58.0, cell: 40.0 };
+const SIZE: LogRowSize = LogRowSize { head: 20.0, pitch: 58.0, cell: 40.0 };
 /// The most columns that are drawn.
 const COLUMNS_MAX: u64 = 30;
 
 /// The grid of logs, with a row for each server and a column for each index.
 #[component]
-pub fn Logs(props: &PartProps) -> Html {
+pub fn ImportedLogs(props: &ImportPanelProps) -> Html {
     let view = props.view();
     let rows = rows(view, props.step);
     let known = || rows.iter().flatten().copied();
@@ -35,21 +35,23 @@ pub fn Logs(props: &PartProps) -> Html {
     let end =
         known().filter(|row| !row.entries.is_empty()).filter_map(|row| row.standing.last).max().unwrap_or(0);
     // Start at the first known entry, whose index may be above 1.
-    let first = (end + 1).saturating_sub(COLUMNS_MAX).max(known().map(begin).min().unwrap_or(1)).max(1);
+    let first =
+        (end + 1).saturating_sub(COLUMNS_MAX).max(known().map(first_known_index).min().unwrap_or(1)).max(1);
     let height = SIZE.top(shown);
     let numbered = || ServerId::first(shown as u8).zip(&view.servers).zip(&rows);
-    let logs: Vec<Rc<Row>> = numbered().map(|((id, name), row)| drawn(id, name, *row, first)).collect();
-    let columns = Rc::new(Columns::fit(&logs, first..=end, SIZE, LEFT, props.width));
+    let logs: Vec<Rc<LogRowView>> =
+        numbered().map(|((id, name), row)| log_row(id, name, *row, first)).collect();
+    let columns = Rc::new(LogColumns::fit(&logs, first..=end, SIZE, LEFT, props.width));
 
     html! {
         <>
         if shown < count { <p>{ say!("foreign-page-most", shown, count).into_html() }</p> }
-        <svg class="log-grid foreign-logs" width={props.width.to_string()} height={height.to_string()} font-size={SIZE.letters().to_string()} role="group" aria-label={say!("log-title").to_string()}>
-            { indexes(&columns, 14.0) }
+        <svg class="log-grid foreign-logs" width={props.width.to_string()} height={height.to_string()} font-size={SIZE.font_size().to_string()} role="group" aria-label={say!("log-title").to_string()}>
+            { draw_indexes(&columns, 14.0) }
             { for numbered().map(|((id, name), row)| html! {
                 <g key={id.number()} data-server={id.to_string()} transform={format!("translate(0 {})", SIZE.top(id.slot()))}>
                     <text class="foreign-name" x="4" y="26">{ clip_name(name, 9) }</text>
-                    { for row.map(about) }
+                    { for row.map(draw_server_summary) }
                     if !logs[id.slot()].cells.is_empty() {
                         <LogRow row={Rc::clone(&logs[id.slot()])} columns={Rc::clone(&columns)} size={SIZE} choose={Callback::noop()} />
                     }
@@ -61,12 +63,12 @@ pub fn Logs(props: &PartProps) -> Html {
 }
 
 /// The index of the first entry that is known.
-fn begin(row: &view::Row) -> u64 {
+fn first_known_index(row: &view::ImportedServerView) -> u64 {
     (row.standing.last.unwrap_or(0) + 1).saturating_sub(row.entries.len() as u64)
 }
 
 /// Draws a server's term, a crown if it leads, and its log's length if the entries are unknown.
-fn about(row: &view::Row) -> Html {
+fn draw_server_summary(row: &view::ImportedServerView) -> Html {
     let standing = &row.standing;
     html! {
         <>
@@ -80,17 +82,21 @@ fn about(row: &view::Row) -> Html {
 }
 
 /// Converts an imported log to the row type that the simulator's log view draws.
-fn drawn(id: ServerId, name: &str, row: Option<&view::Row>, first: u64) -> Rc<Row> {
-    let unknown = Row { name: Some(name.into()), ..Row::unknown(id) };
+fn log_row(id: ServerId, name: &str, row: Option<&view::ImportedServerView>, first: u64) -> Rc<LogRowView> {
+    let unknown = LogRowView { name: Some(name.into()), ..LogRowView::unknown(id) };
     let Some(row) = row.filter(|row| !row.entries.is_empty()) else { return Rc::new(unknown) };
     let commit = row.standing.commit.unwrap_or(0);
-    let cells = (begin(row)..).zip(&row.entries).filter(|(index, _)| *index >= first);
-    let cell = |(index, (term, kind)): (u64, &(u64, Kind))| Cell {
+    let cells = (first_known_index(row)..).zip(&row.entries).filter(|(index, _)| *index >= first);
+    let cell = |(index, (term, kind)): (u64, &(u64, ImportedEntryKind))| LogCellView {
         committed: index <= commit,
-        configuration: *kind == Kind::Configuration,
-        ..Cell::new(Index(index), Term(*term), say!("foreign-page-entry", kind = format!("{kind:?}")).into())
+        configuration: *kind == ImportedEntryKind::Configuration,
+        ..LogCellView::new(
+            Index(index),
+            Term(*term),
+            say!("foreign-page-entry", kind = format!("{kind:?}")).into(),
+        )
     };
-    Rc::new(Row {
+    Rc::new(LogRowView {
         up: true,
         last: Index(row.standing.last.unwrap_or(0)),
         cells: cells.map(cell).collect(),

@@ -4,43 +4,43 @@
 
 mod cluster;
 mod diagram;
-mod goal;
+mod goal_form;
 mod history;
 mod inspector;
+mod key_events;
+mod log_viewer;
 mod logs;
-mod part;
-mod scene;
+mod panel_props;
 mod store;
-mod story;
-mod tape;
+mod term_history;
 
 use crate::i18n::say;
-use crate::ui::pieces::dialog::Dialog;
-use crate::ui::pieces::file_picker::file_pickers;
-use crate::ui::pieces::markup::{around, element, join};
-use crate::ui::state::context::{use_page, use_store};
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::Screen;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::JobUpdate;
+use crate::ui::jobs::worker::WorkerHandle;
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::ScreenRoute;
 use crate::ui::state::store::StoreRef;
-use crate::ui::work::jobs::Job;
-use crate::ui::work::news::News;
-use crate::ui::work::worker::WorkerHandle;
-use history::Judgement;
-use scene::Scene;
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::file_picker::file_pickers;
+use crate::ui::widgets::markup::{around, element, join};
+use history::HistoryCheckPanel;
+use log_viewer::ClusterLogViewer;
 use std::rc::Rc;
 use store::ImportStore;
 use web_sys::File;
 use yew::prelude::*;
 
-/// Opens the screen with [`Job::Open`] for logs, or [`Job::Judge`] for a history.
-pub fn open(page: &Page, job: Job, files: Vec<File>) {
+/// Opens the screen with [`WorkerJob::Open`] for logs, or [`WorkerJob::Judge`] for a history.
+pub fn open(page: &PageHandle, job: WorkerJob, files: Vec<File>) {
     page.store::<ImportStore<File>>().update(|store| store.open(Some(job), files));
-    page.show(Screen::Import);
+    page.show(ScreenRoute::Import);
 }
 
 /// Runs the store's job while the screen is open, and empties the store afterwards.
 #[hook]
-fn use_import(page: &Page) -> StoreRef<ImportStore<File>> {
+fn use_import(page: &PageHandle) -> StoreRef<ImportStore<File>> {
     let store = use_store(page.store::<ImportStore<File>>());
     let job_number = store.read().job_number;
     let receiver = Rc::clone(&store);
@@ -52,7 +52,7 @@ fn use_import(page: &Page) -> StoreRef<ImportStore<File>> {
         let worker = job.and_then(|job| WorkerHandle::start(&job, &files, Box::new(report)));
         move || {
             drop(worker);
-            if page.latest().screen != Screen::Import {
+            if page.latest().screen != ScreenRoute::Import {
                 page.store::<ImportStore<File>>().update(|store| store.open(None, Vec::new()));
             }
         }
@@ -61,21 +61,21 @@ fn use_import(page: &Page) -> StoreRef<ImportStore<File>> {
 }
 
 #[component]
-pub fn ForeignDialog() -> Html {
+pub fn ImportDialog() -> Html {
     let page = use_page();
     let store = use_import(&page);
-    let on_close = Callback::from(move |()| page.show(Screen::Explore));
+    let on_close = Callback::from(move |()| page.show(ScreenRoute::Explore));
     let restarted = Rc::clone(&store);
     let restart = Callback::from(move |parameter| restarted.update(|store| store.restart(parameter)));
 
     let store = store.read();
-    let is_history = matches!(store.job, Some(Job::Judge(..)));
+    let is_history = matches!(store.job, Some(WorkerJob::Judge(..)));
     let status = store.news.as_ref().map(draw_status);
     let content = if is_history {
         let name = store.files.first().map(File::name).unwrap_or_default();
-        html! { <Judgement key={name.clone()} name={name.clone()} news={store.news.clone()} {restart} close={on_close.clone()} /> }
+        html! { <HistoryCheckPanel key={name.clone()} name={name.clone()} news={store.news.clone()} {restart} close={on_close.clone()} /> }
     } else if let Some(views) = &store.views {
-        html! { <Scene views={Rc::clone(views)} seek={restart.reform(Some)} {status} /> }
+        html! { <ClusterLogViewer views={Rc::clone(views)} seek={restart.reform(Some)} {status} /> }
     } else {
         status.unwrap_or_else(|| {
             let hint = element("p", &say!("foreign-page-choose").to_string());
@@ -87,15 +87,15 @@ pub fn ForeignDialog() -> Html {
     html! { <Dialog title={title.to_string()} {on_close}>{ content }</Dialog> }
 }
 
-fn draw_status(news: &News) -> Html {
+fn draw_status(news: &JobUpdate) -> Html {
     match news {
-        News::Reading { percent } => html! {
+        JobUpdate::Reading { percent } => html! {
             <p class="foreign-reading" role="status">
                 { say!("foreign-page-reading") }
                 <progress max="100" value={percent.to_string()}></progress>
             </p>
         },
-        News::Failed(why) => html! { <p class="trouble" role="status">{ why }</p> },
+        JobUpdate::Failed(why) => html! { <p class="trouble" role="status">{ why }</p> },
         _ => Html::default(),
     }
 }

@@ -1,33 +1,33 @@
 //! The state of the Import screen: the chosen files, and the worker's results.
 
-use crate::import::View;
-use crate::ui::state::page::ScreenStore;
-use crate::ui::state::store::storage::KeyStorage;
-use crate::ui::work::jobs::Job;
-use crate::ui::work::news::News;
+use crate::import::ClusterLogView;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::JobUpdate;
+use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::store::storage::KeyValueStorage;
 use std::rc::Rc;
 
 /// The Import screen's job, files and results. `F` is the file handle, which tests replace.
 pub struct ImportStore<F> {
-    pub job: Option<Job>,
+    pub job: Option<WorkerJob>,
     pub files: Vec<F>,
     /// Counts jobs. The screen starts a worker for each number.
     pub job_number: u32,
     /// The job's latest progress, error or verdict.
-    pub news: Option<News>,
+    pub news: Option<JobUpdate>,
     /// The imported clusters. They stay on the screen while the files are read again to search for a goal.
-    pub views: Option<Rc<Vec<View>>>,
+    pub views: Option<Rc<Vec<ClusterLogView>>>,
 }
 
 impl<F: 'static> ScreenStore for ImportStore<F> {
-    fn load(_: KeyStorage) -> Self {
+    fn load(_: KeyValueStorage) -> Self {
         ImportStore { job: None, files: Vec::new(), job_number: 0, news: None, views: None }
     }
 }
 
 impl<F> ImportStore<F> {
     /// Replaces everything. Without a job, the screen asks for files.
-    pub fn open(&mut self, job: Option<Job>, files: Vec<F>) {
+    pub fn open(&mut self, job: Option<WorkerJob>, files: Vec<F>) {
         self.job = job;
         self.files = files;
         self.views = None;
@@ -36,17 +36,17 @@ impl<F> ImportStore<F> {
 
     /// Repeats the job with a goal for logs, or with the initial value of a history's keys.
     pub fn restart(&mut self, parameter: Option<String>) {
-        if let Some(Job::Open(old) | Job::Judge(_, old)) = &mut self.job {
+        if let Some(WorkerJob::Open(old) | WorkerJob::Judge(_, old)) = &mut self.job {
             *old = parameter;
         }
         self.job_number += 1;
-        self.news = self.job.is_some().then_some(News::Reading { percent: 0 });
+        self.news = self.job.is_some().then_some(JobUpdate::Reading { percent: 0 });
     }
 
-    pub fn receive(&mut self, job_number: u32, news: News) {
+    pub fn receive(&mut self, job_number: u32, news: JobUpdate) {
         match news {
             _ if job_number != self.job_number => {}
-            News::Opened(views) => {
+            JobUpdate::Opened(views) => {
                 self.views = Some(Rc::new(views));
                 self.news = None;
             }
@@ -62,15 +62,15 @@ mod tests {
 
     #[test]
     fn views_outlast_a_goal_but_not_other_files() {
-        let mut store = ImportStore::load(KeyStorage::new(Rc::new(MemoryStorage::default())));
-        store.open(Some(Job::Open(None)), vec!["a.db"]);
-        store.receive(1, News::Opened(Vec::new()));
+        let mut store = ImportStore::load(KeyValueStorage::new(Rc::new(MemoryStorage::default())));
+        store.open(Some(WorkerJob::Open(None)), vec!["a.db"]);
+        store.receive(1, JobUpdate::Opened(Vec::new()));
         store.restart(Some("leaders = 2".into()));
-        assert_eq!(store.job, Some(Job::Open(Some("leaders = 2".into()))));
+        assert_eq!(store.job, Some(WorkerJob::Open(Some("leaders = 2".into()))));
         assert!(store.views.is_some());
 
-        store.open(Some(Job::Open(None)), vec!["b.db"]);
-        store.receive(2, News::Opened(Vec::new()));
-        assert_eq!((store.views, store.news), (None, Some(News::Reading { percent: 0 })));
+        store.open(Some(WorkerJob::Open(None)), vec!["b.db"]);
+        store.receive(2, JobUpdate::Opened(Vec::new()));
+        assert_eq!((store.views, store.news), (None, Some(JobUpdate::Reading { percent: 0 })));
     }
 }

@@ -1,16 +1,16 @@
 //! The order of the course, from the index beside its lessons.
 
-use super::open::Place;
+use super::open_lesson::CoursePosition;
 use super::store;
 use crate::i18n::say;
 use crate::learn::lesson::unversioned;
-use crate::learn::record::{Progress, Record};
+use crate::learn::progress::{CourseProgress, LessonProgress};
 use crate::ui::browser::dom::read_meta;
 use crate::ui::browser::fetch;
 use crate::ui::browser::hooks::use_async;
-use crate::ui::browser::language::{LANGUAGES, Language};
-use crate::ui::state::page::{Page, ScreenStore};
-use crate::ui::state::store::storage::KeyStorage;
+use crate::ui::browser::language::{LANGUAGES, PageLanguage};
+use crate::ui::state::page_handle::{PageHandle, ScreenStore};
+use crate::ui::state::store::storage::KeyValueStorage;
 use serde::Deserialize;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -21,7 +21,7 @@ pub const STUDY: &str = "study";
 
 /// An entry of the course's `index.json`. A test checks it against the lesson files.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct Row {
+pub struct CourseEntry {
     /// The name of a built-in lesson, or the address of a teacher's.
     pub lesson: String,
     /// The id of the lesson's chapter.
@@ -41,7 +41,7 @@ pub struct Row {
     pub href: Option<String>,
 }
 
-impl Row {
+impl CourseEntry {
     pub fn is_numbered(&self) -> bool {
         self.par.is_none() && !self.challenge && self.href.is_none() && self.group != STUDY
     }
@@ -49,17 +49,17 @@ impl Row {
 
 /// The index, once it has been fetched, and its language.
 #[derive(Default)]
-struct CourseIndex(&'static str, Rc<Vec<Row>>);
+struct CourseIndex(&'static str, Rc<Vec<CourseEntry>>);
 
 impl ScreenStore for CourseIndex {
-    fn load(_: KeyStorage) -> CourseIndex {
+    fn load(_: KeyValueStorage) -> CourseIndex {
         CourseIndex::default()
     }
 }
 
 /// The index in the language of the page.
-pub async fn rows(page: &Page) -> Result<Rc<Vec<Row>>, String> {
-    let language = Language::spoken().code;
+pub async fn rows(page: &PageHandle) -> Result<Rc<Vec<CourseEntry>>, String> {
+    let language = PageLanguage::current().code;
     let index = page.store::<CourseIndex>();
     if index.read().0 != language {
         let rows = serde_json::from_str(&file("index.json").await?);
@@ -70,7 +70,7 @@ pub async fn rows(page: &Page) -> Result<Rc<Vec<Row>>, String> {
 }
 
 /// Opens the upcoming lesson where it was left. After the last one, the course begins again.
-pub fn continue_course(page: &Page) {
+pub fn continue_course(page: &PageHandle) {
     let page = page.latest();
     spawn_local(async move {
         let rows = rows(&page).await.map_err(|why| page.warn(why)).unwrap_or_default();
@@ -83,7 +83,7 @@ pub fn continue_course(page: &Page) {
 
 /// Returns the course index, which is empty until it has loaded.
 #[hook]
-pub fn use_rows(page: &Page) -> Rc<Vec<Row>> {
+pub fn use_rows(page: &PageHandle) -> Rc<Vec<CourseEntry>> {
     let page = page.clone();
     let known =
         use_async((), async move { rows(&page).await.map_err(|why| page.warn(why)).unwrap_or_default() });
@@ -102,10 +102,10 @@ pub fn about() -> String {
 }
 
 /// Returns a lesson's number and successor in the course.
-pub fn place(rows: &[Row], name: &str) -> Place {
-    let Some(at) = rows.iter().position(|row| row.lesson == name) else { return Place::default() };
-    let count = |rows: &[Row]| rows.iter().filter(|row| row.is_numbered()).count();
-    Place {
+pub fn position_of(rows: &[CourseEntry], name: &str) -> CoursePosition {
+    let Some(at) = rows.iter().position(|row| row.lesson == name) else { return CoursePosition::default() };
+    let count = |rows: &[CourseEntry]| rows.iter().filter(|row| row.is_numbered()).count();
+    CoursePosition {
         is_challenge: rows[at].challenge,
         number: rows[at].is_numbered().then(|| (count(&rows[..=at]), count(rows))),
         next: rows[at + 1..]
@@ -116,18 +116,21 @@ pub fn place(rows: &[Row], name: &str) -> Place {
 }
 
 /// The progress in every version of a lesson.
-pub fn versions<'a>(record: &'a Record, name: &'a str) -> impl DoubleEndedIterator<Item = &'a Progress> {
+pub fn versions<'a>(
+    record: &'a CourseProgress,
+    name: &'a str,
+) -> impl DoubleEndedIterator<Item = &'a LessonProgress> {
     record.lessons.iter().filter(move |one| unversioned(&one.lesson) == name)
 }
 
 /// The first numbered lesson that is not done in any version.
-pub fn upcoming<'a>(rows: &'a [Row], record: &Record) -> Option<&'a Row> {
+pub fn upcoming<'a>(rows: &'a [CourseEntry], record: &CourseProgress) -> Option<&'a CourseEntry> {
     rows.iter().find(|row| row.is_numbered() && !versions(record, &row.lesson).any(|one| one.done))
 }
 
 /// A file of the lessons, in the language of the page, or else in one that has it.
 pub async fn file(name: &str) -> Result<String, String> {
-    let spoken = Language::spoken().code;
+    let spoken = PageLanguage::current().code;
     let mut text = fetch::text(&format!("lessons/{spoken}/{name}")).await;
     // Fall back to the first language, which has every built-in lesson.
     if text.is_err() && spoken != LANGUAGES[0].code {

@@ -1,52 +1,52 @@
 //! The controls that save, load and hand in a student's work, and change the student.
 
 use super::{store, students};
-use crate::i18n::{Said, say};
-use crate::learn::record::RECORD_MAX;
-use crate::learn::saved::{STUDENT_MAX, Saved};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::progress::RECORD_MAX;
+use crate::learn::stored_progress::{STUDENT_MAX, StoredProgress};
 use crate::ui::browser::files;
-use crate::ui::browser::sight::Revealed;
-use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::fields::submitted;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_store};
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::{LessonLink, Screen};
-use crate::ui::state::tank::Tone;
+use crate::ui::browser::scrolling::ScrollIntoView;
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::NoticeKind;
+use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
+use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::fields::submitted;
+use crate::ui::widgets::localized_html::IntoHtml;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// Saves the student's work as a file, and returns its name.
-fn download(page: &Page) -> Option<String> {
+fn download(page: &PageHandle) -> Option<String> {
     let saved = students::export(page);
     let student = saved.student().replace(|letter: char| !letter.is_alphanumeric(), "-");
     let name = format!("wavetank-{}.json", if student.is_empty() { "lessons" } else { &student });
-    files::offer(&saved.to_file(), &name).map_err(|_| page.warn(say!("run-not-saved"))).ok()?;
+    files::download_json(&saved.to_file(), &name).map_err(|_| page.warn(say!("run-not-saved"))).ok()?;
     Some(name)
 }
 
-fn hand_in_as(page: &Page, name: String) {
+fn hand_in_as(page: &PageHandle, name: String) {
     students::set_name(page, name);
     if let Some(file) = download(page) {
-        page.tank().notify(Tone::Note, say!("hand-in-saved", file));
+        page.run_store().notify(NoticeKind::Note, say!("hand-in-saved", file));
     }
 }
 
-fn merge(page: &Page, file: Saved) {
+fn merge(page: &PageHandle, file: StoredProgress) {
     students::merge_file(page, file);
-    page.show(Screen::Course);
-    page.tank().notify(Tone::Note, say!("learn-loaded"));
+    page.show(ScreenRoute::Course);
+    page.run_store().notify(NoticeKind::Note, say!("learn-loaded"));
 }
 
 /// The button that adds a student. In a lesson, that student begins at its first step.
-pub fn draw_new_student(page: &Page) -> Html {
+pub fn draw_new_student(page: &PageHandle) -> Html {
     page_button(page, "new-student", say!("student-new"), "small", |page| {
         let before = page.latest();
-        let tank = page.tank();
+        let run_store = page.run_store();
         if students::switch(page, students::count(page)) {
             let name = students::display_name(page, before.student);
-            tank.notify(Tone::Note, say!("student-started", name));
-            if let Screen::Lesson(link) = &before.screen {
+            run_store.notify(NoticeKind::Note, say!("student-started", name));
+            if let ScreenRoute::Lesson(link) = &before.screen {
                 page.open_link(LessonLink { step: 1, ..link.clone() });
             }
         }
@@ -54,14 +54,19 @@ pub fn draw_new_student(page: &Page) -> Html {
 }
 
 /// Draws a confirmation with two answers and *Cancel*. Each button also emits `close`.
-fn draw_question(page: &Page, question: Said, answers: [Html; 2], close: Callback<MouseEvent>) -> Html {
+fn draw_question(
+    page: &PageHandle,
+    question: LocalizedText,
+    answers: [Html; 2],
+    close: Callback<MouseEvent>,
+) -> Html {
     html! {
-        <Revealed>
+        <ScrollIntoView>
             <div class="student-question">
                 <p role="alert">{ question.into_html() }</p>
                 <p class="group" onclick={close}>{ for answers }{ page_button(page, "student-cancel", say!("student-cancel"), "small", |_| ()) }</p>
             </div>
-        </Revealed>
+        </ScrollIntoView>
     }
 }
 
@@ -74,7 +79,7 @@ pub struct HandInProps {
 
 /// Saves the work with a name or ID, for a teacher. It asks before it gives one student's work another's name.
 #[component]
-pub fn HandIn(props: &HandInProps) -> Html {
+pub fn HandInForm(props: &HandInProps) -> Html {
     let page = use_page();
     let other_name = use_state(|| None::<String>);
     let name = students::given_name(&page, page.student);
@@ -112,15 +117,15 @@ pub fn HandIn(props: &HandInProps) -> Html {
 
 /// The footer of the course map: the current student, and buttons to save, load and switch.
 #[component]
-pub fn StudentWork() -> Html {
+pub fn StudentWorkControls() -> Html {
     let page = use_page();
     let warning = use_store(store::get(&page)).read().warning();
-    let other_file = use_state(|| None::<Saved>);
+    let other_file = use_state(|| None::<StoredProgress>);
     let name = students::display_name(&page, page.student);
 
     let question = (*other_file).clone().map(|file| {
         let other = file.student();
-        let answer = |id, label, load: fn(&Page, Saved)| {
+        let answer = |id, label, load: fn(&PageHandle, StoredProgress)| {
             let file = file.clone();
             page_button(&page, id, label, "small", move |page| load(page, file.clone()))
         };
@@ -135,11 +140,11 @@ pub fn StudentWork() -> Html {
     let loader = page.clone();
     let onchange = move |event: Event| {
         let Some(file) = files::take_chosen(&event).pop() else { return };
-        loader.tank().dismiss_shown();
+        loader.run_store().dismiss_shown();
         let page = loader.clone();
         let other_file = other_file.setter();
         spawn_local(async move {
-            match files::text(&file, RECORD_MAX).await.and_then(|text| Saved::parse(&text)) {
+            match files::text(&file, RECORD_MAX).await.and_then(|text| StoredProgress::parse(&text)) {
                 Ok(file) if students::is_anothers(&page, &file) => other_file.set(Some(file)),
                 Ok(file) => merge(&page, file),
                 Err(why) => page.warn(why),
@@ -166,7 +171,7 @@ pub fn StudentWork() -> Html {
                 { for others }
             </p>
             { question.unwrap_or_default() }
-            <HandIn />
+            <HandInForm />
         </div>
     }
 }

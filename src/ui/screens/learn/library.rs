@@ -1,12 +1,12 @@
 //! Lessons that do not come with the page: opened from a file or a link, or recorded here. All students share them.
 
 use crate::i18n::say;
+use crate::learn::custom_lessons::name_of;
 use crate::learn::lesson::{TEXT_MAX, parse};
-use crate::learn::own::name_of;
 use crate::ui::browser::files;
-use crate::ui::state::page::{Page, ScreenStore};
-use crate::ui::state::store::persisted::{Persisted, StoredValue};
-use crate::ui::state::store::storage::KeyStorage;
+use crate::ui::state::page_handle::{PageHandle, ScreenStore};
+use crate::ui::state::store::persisted::{PersistedValue, StoredValue};
+use crate::ui::state::store::storage::KeyValueStorage;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -15,14 +15,14 @@ use web_sys::File;
 const BYTES_MAX: usize = 1_000_000;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct OwnLesson {
+pub struct CustomLesson {
     /// A digest of the text, by which progress refers to it.
     pub name: String,
     pub title: String,
     pub text: String,
 }
 
-impl StoredValue for Vec<OwnLesson> {
+impl StoredValue for Vec<CustomLesson> {
     const KEY: &'static str = "own-lessons";
 
     fn parse(text: &str) -> Option<Self> {
@@ -40,21 +40,21 @@ impl StoredValue for Vec<OwnLesson> {
 #[derive(Clone)]
 pub enum AddedFile {
     /// The file parsed, but has not been validated yet.
-    Parsed(OwnLesson),
+    Parsed(CustomLesson),
     /// The file has these errors, by line. They are shown until the next navigation.
     Refused { errors: Vec<(usize, String)>, navigation: u32 },
 }
 
 pub struct LessonLibrary {
     /// The custom lessons, newest first.
-    pub lessons: Persisted<Vec<OwnLesson>>,
+    pub lessons: PersistedValue<Vec<CustomLesson>>,
     /// The name of the file that was added last, and the result.
     pub added: Option<(String, AddedFile)>,
 }
 
 impl ScreenStore for LessonLibrary {
-    fn load(storage: KeyStorage) -> LessonLibrary {
-        LessonLibrary { lessons: Persisted::load(storage), added: None }
+    fn load(storage: KeyValueStorage) -> LessonLibrary {
+        LessonLibrary { lessons: PersistedValue::load(storage), added: None }
     }
 
     fn refresh(&mut self) {
@@ -64,7 +64,7 @@ impl ScreenStore for LessonLibrary {
 
 impl LessonLibrary {
     /// Adds or replaces a lesson. Returns whether it could be stored.
-    pub fn insert(&mut self, lesson: OwnLesson) -> bool {
+    pub fn insert(&mut self, lesson: CustomLesson) -> bool {
         self.lessons.edit(move |all| {
             all.retain(|other| other.name != lesson.name);
             all.insert(0, lesson.clone());
@@ -76,17 +76,17 @@ impl LessonLibrary {
     }
 }
 
-pub fn lessons(page: &Page) -> Vec<OwnLesson> {
+pub fn lessons(page: &PageHandle) -> Vec<CustomLesson> {
     page.store::<LessonLibrary>().read().lessons.get().clone()
 }
 
 /// Stores a lesson and returns its name, or reports its errors.
-pub fn add(page: &Page, file: &str, text: &str) -> Option<String> {
+pub fn add(page: &PageHandle, file: &str, text: &str) -> Option<String> {
     let title = parse(text)
         .map_err(|flaws| refuse(page, file, flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
         .ok()?
         .title;
-    let lesson = OwnLesson { name: name_of(text), title, text: text.into() };
+    let lesson = CustomLesson { name: name_of(text), title, text: text.into() };
     let is_stored = page.store::<LessonLibrary>().update(|library| {
         library.added = Some((file.into(), AddedFile::Parsed(lesson.clone())));
         library.insert(lesson.clone())
@@ -97,7 +97,7 @@ pub fn add(page: &Page, file: &str, text: &str) -> Option<String> {
     Some(lesson.name)
 }
 
-fn refuse(page: &Page, file: &str, errors: Vec<(usize, String)>) {
+fn refuse(page: &PageHandle, file: &str, errors: Vec<(usize, String)>) {
     // Also show a notice, since the next of several files replaces the list of errors.
     page.warn(say!("own-flaws-title", file, opened = false));
     let refused = AddedFile::Refused { errors, navigation: page.latest().navigations };
@@ -105,7 +105,7 @@ fn refuse(page: &Page, file: &str, errors: Vec<(usize, String)>) {
 }
 
 /// Stores the lesson from a file, and opens it.
-pub fn take_file(page: &Page, file: File) {
+pub fn take_file(page: &PageHandle, file: File) {
     let page = page.clone();
     spawn_local(async move {
         // The parser has better advice for a lesson that is merely too long.
@@ -117,11 +117,11 @@ pub fn take_file(page: &Page, file: File) {
 }
 
 /// Saves a lesson as a file that is named after its title.
-pub fn download(page: &Page, title: &str, text: &str) {
+pub fn download(page: &PageHandle, title: &str, text: &str) {
     let letters = title.chars().map(|letter| if letter.is_alphanumeric() { letter } else { '-' });
     let name = letters.take(60).collect::<String>().to_lowercase();
     let name = Some(name.trim_matches('-')).filter(|name| !name.is_empty()).unwrap_or("lesson");
-    if files::offer_as(&text.into(), "text/markdown", &format!("{name}.md")).is_err() {
+    if files::download_as(&text.into(), "text/markdown", &format!("{name}.md")).is_err() {
         page.warn(say!("run-not-saved"));
     }
 }

@@ -1,17 +1,19 @@
 //! Loads a lesson by its name: a built-in one, a file on this site, the user's own lesson, an experiment, or a generated question.
 
-use super::open::{Found, LabExperiment, QUIZ, SORT, is_address, is_endless};
-use super::{course, library, pairs, store};
+use super::open_lesson::{LabExperiment, LoadedLesson, QUIZ, SORT, is_address, is_generated};
+use super::{course, library, rule_pairs, store};
 use crate::i18n::say;
-use crate::learn::lesson::{Flaw, Par, Quiz, experiment, parse_presented, question, sorting};
-use crate::learn::own::{OWN, version_of};
-use crate::learn::record::Record;
+use crate::learn::custom_lessons::{OWN, version_of};
+use crate::learn::lesson::{
+    FewestMoves, GeneratedQuiz, LessonError, experiment, parse_presented, question, sorting,
+};
+use crate::learn::progress::CourseProgress;
 use crate::timeline::link;
 use crate::ui::browser::fetch;
 use crate::ui::panels::rules_panel;
-use crate::ui::runs::begin::fresh_seed;
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::{LessonLink, SHARED};
+use crate::ui::runs::new_run::fresh_seed;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::{LessonLink, SHARED};
 use std::collections::BTreeMap;
 
 /// The prefix of an experiment's name. The file name of its recording follows.
@@ -22,16 +24,16 @@ pub const PAIR: &str = "pair:";
 const QUIZ_KINDS: u64 = 3;
 
 /// A generated question, or a sentence if its seed gave none.
-fn drawn<T>(question: Option<T>) -> Result<T, String> {
+fn require_question<T>(question: Option<T>) -> Result<T, String> {
     question.ok_or_else(|| say!("quiz-none").into())
 }
 
 /// Loads a lesson, an experiment or a new question, or tells the user why not.
-pub async fn find(page: &Page, link: &LessonLink) -> Option<Found> {
+pub async fn find(page: &PageHandle, link: &LessonLink) -> Option<LoadedLesson> {
     let name = link.name.as_str();
     let found = if name == SHARED {
         read(page, &unpack(page, &link.hash)?).await
-    } else if is_endless(name) || name.starts_with(PAIR) || name.starts_with(LAB) {
+    } else if is_generated(name) || name.starts_with(PAIR) || name.starts_with(LAB) {
         generate(page, name).await
     } else {
         read(page, name).await
@@ -40,47 +42,53 @@ pub async fn find(page: &Page, link: &LessonLink) -> Option<Found> {
 }
 
 /// Adds the lesson in a link to the library, and returns its name.
-fn unpack(page: &Page, hash: &str) -> Option<String> {
+fn unpack(page: &PageHandle, hash: &str) -> Option<String> {
     let text = link::lesson(hash).map_or(Err(say!("own-no-link")), |text| text.map_err(|why| why.said()));
     library::add(page, &say!("own-link").to_string(), &text.map_err(|why| page.warn(why)).ok()?)
 }
 
 /// Makes the lesson of a question or an experiment.
-async fn generate(page: &Page, name: &str) -> Result<Found, String> {
+async fn generate(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     if name == QUIZ {
         // The seed's remainder chooses the kind, so the kinds take turns.
-        let Record { asked, level, .. } = *store::get(page).read().record();
+        let CourseProgress { asked, level, .. } = *store::get(page).read().record();
         let quiz = question(fresh_seed().0 * QUIZ_KINDS + u64::from(asked), level);
-        let Quiz { lesson, evidence } = drawn(quiz)?;
-        return Ok(Found { evidence, ..lesson.into() });
+        let GeneratedQuiz { lesson, evidence } = require_question(quiz)?;
+        return Ok(LoadedLesson { evidence, ..lesson.into() });
     }
 
     if name == SORT {
-        let sorting = drawn(sorting(fresh_seed().0))?;
-        return Ok(Found { sorting: Some(sorting.clone().into()), ..sorting.lesson.into() });
+        let sorting = require_question(sorting(fresh_seed().0))?;
+        return Ok(LoadedLesson { sorting: Some(sorting.clone().into()), ..sorting.lesson.into() });
     }
 
     if let Some(recorded) = name.strip_prefix(PAIR) {
-        let (pair, recording) = pairs::find(recorded).await?;
-        let par = Par { gestures: pair.par, proven: true };
+        let (pair, recording) = rule_pairs::find(recorded).await?;
+        let par = FewestMoves { gestures: pair.par, proven: true };
         let lesson = experiment(&recording, &pair.rules, pair.property, None, Some(par));
         let experiment = Some(LabExperiment { rules: pair.rules, recording });
-        return Ok(Found { experiment, ..lesson.into() });
+        return Ok(LoadedLesson { experiment, ..lesson.into() });
     }
 
     let recorded = name.strip_prefix(LAB).unwrap_or(name);
-    let rows = rules_panel::rows().await?;
+    let rows = rules_panel::fetch_index().await?;
     let row = rows.iter().find(|row| row.recording.as_deref() == Some(recorded));
     let Some((row, property)) = row.and_then(|row| Some((row, row.property?))) else {
         return Err(say!("learn-no-experiment").into());
     };
     let recording = rules_panel::recording(recorded).await?;
-    let lesson = experiment(&recording, &[row.rule], property, Some(row.story()), par(recorded).await);
-    Ok(Found { experiment: Some(LabExperiment { rules: vec![row.rule], recording }), ..lesson.into() })
+    let lesson = experiment(
+        &recording,
+        &[row.rule],
+        property,
+        Some(row.description()),
+        fetch_fewest_moves(recorded).await,
+    );
+    Ok(LoadedLesson { experiment: Some(LabExperiment { rules: vec![row.rule], recording }), ..lesson.into() })
 }
 
 /// Loads a lesson's text from the user's library, a path on this site, or the built-in lessons.
-pub async fn text(page: &Page, name: &str) -> Result<String, String> {
+pub async fn text(page: &PageHandle, name: &str) -> Result<String, String> {
     if name.starts_with(OWN) {
         let lesson = library::lessons(page).into_iter().find(|lesson| lesson.name == name);
         return lesson.map(|lesson| lesson.text).ok_or_else(|| say!("own-gone").into());
@@ -91,7 +99,7 @@ pub async fn text(page: &Page, name: &str) -> Result<String, String> {
         }
         let rows = course::rows(page).await.unwrap_or_default();
         let translated = rows.iter().find(|row| row.lesson == name).and_then(|row| row.file.as_deref());
-        return fetch::text(&fetch::path(translated.unwrap_or(name))).await;
+        return fetch::text(&fetch::escape_path(translated.unwrap_or(name))).await;
     }
     if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
         return Err(say!("learn-no-lesson").into());
@@ -99,8 +107,8 @@ pub async fn text(page: &Page, name: &str) -> Result<String, String> {
     course::file(&format!("{name}.md")).await
 }
 
-async fn read(page: &Page, name: &str) -> Result<Found, String> {
-    let first = |flaws: Vec<Flaw>| flaws.first().map(Flaw::to_string).unwrap_or_default();
+async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
+    let first = |flaws: Vec<LessonError>| flaws.first().map(LessonError::to_string).unwrap_or_default();
     let text = text(page, name).await?;
     let (lesson, presentation) =
         parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
@@ -111,17 +119,17 @@ async fn read(page: &Page, name: &str) -> Result<Found, String> {
         let is_old = store::get(page).read().progress(name).is_some();
         let versioned =
             Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
-        return Ok(Found { presentation, versioned, ..lesson.into() });
+        return Ok(LoadedLesson { presentation, versioned, ..lesson.into() });
     }
 
     // Without the index, the lesson only lacks its number.
     let rows = course::rows(page).await.unwrap_or_default();
-    let (versioned, place) = (Some(presentation.progress_name(name)), Some(course::place(&rows, name)));
-    Ok(Found { presentation, versioned, place, ..lesson.into() })
+    let (versioned, place) = (Some(presentation.progress_name(name)), Some(course::position_of(&rows, name)));
+    Ok(LoadedLesson { presentation, versioned, place, ..lesson.into() })
 }
 
-/// Fetches the fewest moves for an experiment, which `tests/it/learn/pars.rs` computes.
-async fn par(recorded: &str) -> Option<Par> {
+/// Fetches the fewest moves for an experiment, which `tests/it/learn/fewest_moves.rs` computes.
+async fn fetch_fewest_moves(recorded: &str) -> Option<FewestMoves> {
     let pars = fetch::text("lessons/experiments.json").await.ok()?;
     serde_json::from_str::<BTreeMap<String, String>>(&pars).ok()?.get(recorded)?.parse().ok()
 }
@@ -132,6 +140,6 @@ mod tests {
 
     #[test]
     fn a_seed_without_a_question_asks_to_try_again() {
-        assert_eq!(drawn::<Quiz>(None).unwrap_err(), "No question was found. Try again.");
+        assert_eq!(require_question::<GeneratedQuiz>(None).unwrap_err(), "No question was found. Try again.");
     }
 }

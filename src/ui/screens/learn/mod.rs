@@ -1,37 +1,37 @@
 //! The screens for the course map and the open lesson. Lesson files (`crate::learn::lesson`) are fetched on
 //! demand.
 
+pub mod attempt_tracking;
 pub mod course;
-mod distance;
-mod flaws;
+mod course_map;
+mod distance_hint;
+mod experiment_plot;
 mod goals;
 mod hand_in;
-mod laboratory;
+mod lesson_errors;
 pub mod library;
-mod list;
 pub mod load;
-mod measured;
-pub mod open;
-mod pairs;
-mod paper;
+mod missing_rule_lab;
+pub mod open_lesson;
+mod ordering_puzzle;
+pub mod playback;
 mod prediction;
+mod printout;
 pub mod prose;
-mod reason;
-pub mod replay;
+mod rule_pairs;
+mod rule_question;
 mod screen;
-mod sheet;
-mod sorter;
 mod source;
+mod step_card;
 pub mod steps;
 pub mod store;
 pub mod students;
-mod study;
 mod toolbox;
-pub mod tracking;
+mod user_study;
 
 pub use course::course_title;
-pub use flaws::Flaws;
-pub use hand_in::HandIn;
+pub use course_map::{CourseMap, CourseScreen};
+pub use hand_in::HandInForm;
+pub use lesson_errors::LessonErrors;
 pub use library::take_file;
-pub use list::{CourseScreen, Lessons};
 pub use screen::LessonScreen;

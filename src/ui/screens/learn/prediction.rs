@@ -1,27 +1,32 @@
 //! A step's question. Its answers stay in their places, and are marked once the predicted event has happened.
 
 use super::hand_in::draw_new_student;
-use super::open::{Open, Prediction};
-use super::prose::{plain, words};
-use super::reason::RuleQuestion;
-use super::{replay, store};
+use super::open_lesson::{AnsweredPrediction, OpenLesson};
+use super::prose::{draw_text, plain};
+use super::rule_question::RuleQuestion;
+use super::{playback, store};
 use crate::i18n::say;
-use crate::learn::lesson::{AnswerKind, Choice, NUMBER_MAX, Question};
-use crate::ui::browser::sight::Revealed;
-use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::fields::submitted;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::page::Page;
+use crate::learn::lesson::{AnswerChoice, AnswerKind, NUMBER_MAX, PredictionQuestion};
+use crate::ui::browser::scrolling::ScrollIntoView;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::fields::submitted;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The question, its answers, and afterwards the explanation. `watching` is whether the predicted event is still being shown.
-pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool) -> Html {
+pub fn draw_prediction(
+    page: &PageHandle,
+    open: &OpenLesson,
+    question: &PredictionQuestion,
+    watching: bool,
+) -> Html {
     let answer = open.visit.answer;
-    let (kind, is_hidden) = (&open.shown().answer_kind, open.presentation.is_assignment);
+    let (kind, is_hidden) = (&open.step_presentation().answer_kind, open.presentation.is_assignment);
     let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
     let chosen = answer.map_or(Some(open.visit.selected).filter(|_| is_several), |answer| answer.chosen);
 
-    let choice = |(n, choice): (usize, &Choice)| {
+    let choice = |(n, choice): (usize, &AnswerChoice)| {
         let is_chosen = chosen.is_some_and(|chosen| kind.has(chosen, n));
         let is_right = judged.is_some_and(|answer| kind.has(answer.right, n));
         let is_wrong = !is_right && is_chosen && judged.is_some();
@@ -29,7 +34,7 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
         let onclick = move |_: MouseEvent| match (idle, is_several) {
             (true, _) => {}
             (_, true) => store::update_lesson(&page, |open| open.visit.selected ^= 1 << n),
-            _ => replay::answer(&page, Some(n)),
+            _ => playback::answer(&page, Some(n)),
         };
         let class = classes!(
             "choice",
@@ -49,14 +54,14 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
 
     html! {
         <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
-            <p id="lesson-question"><strong>{ words(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
-            <ul class="plain">{ for open.shown().order.iter().map(|&n| choice((n, &question.choices[n]))) }</ul>
-            if *kind != AnswerKind::One { { form(page, open) } }
+            <p id="lesson-question"><strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
+            <ul class="plain">{ for open.step_presentation().order.iter().map(|&n| choice((n, &question.choices[n]))) }</ul>
+            if *kind != AnswerKind::One { { draw_form(page, open) } }
             <div role="status">
                 if is_hidden && answer.is_some() {
-                    <p class="par">{ recorded(page, open) }</p>
+                    <p class="par">{ draw_recorded(page, open) }</p>
                 } else if let Some(answer) = judged {
-                    <Revealed>{ explanation(page, open, question, answer) }</Revealed>
+                    <ScrollIntoView>{ draw_explanation(page, open, question, answer) }</ScrollIntoView>
                 } else if answer.is_some() {
                     <p class="par">{ say!("learn-watch").into_html() }</p>
                 }
@@ -69,13 +74,13 @@ pub fn prediction(page: &Page, open: &Open, question: &Question, watching: bool)
 }
 
 /// Draws the submit button for a numeric or multiple-answer question, and the number's input field.
-fn form(page: &Page, open: &Open) -> Html {
+fn draw_form(page: &PageHandle, open: &OpenLesson) -> Html {
     let (page, selected, is_over) = (page.clone(), open.visit.selected, open.visit.answer.is_some());
-    let is_number = matches!(open.shown().answer_kind, AnswerKind::Number(_));
+    let is_number = matches!(open.step_presentation().answer_kind, AnswerKind::Number(_));
     let onsubmit = move |event: SubmitEvent| {
         // The browser has checked that a typed number is whole and in range.
         let typed = submitted(&event).map(|text| text.trim().parse::<f64>().unwrap_or_default() as usize);
-        replay::answer(&page, Some(typed.unwrap_or(selected)));
+        playback::answer(&page, Some(typed.unwrap_or(selected)));
     };
     html! {
         <form class="answer-form" {onsubmit}>
@@ -90,7 +95,7 @@ fn form(page: &Page, open: &Open) -> Html {
 }
 
 /// Draws the confirmation that an assignment shows instead of a verdict. Only the first answer is stored.
-fn recorded(page: &Page, open: &Open) -> Html {
+fn draw_recorded(page: &PageHandle, open: &OpenLesson) -> Html {
     let stored = open.progress.answers.iter().find(|(step, _)| *step == open.progress.step);
     let is_stored =
         stored.map(|(_, answer)| answer.chosen) == open.visit.answer.and_then(|answer| answer.chosen);
@@ -102,9 +107,14 @@ fn recorded(page: &Page, open: &Open) -> Html {
     }
 }
 
-fn explanation(page: &Page, open: &Open, question: &Question, answer: Prediction) -> Html {
-    let Prediction { chosen, right } = answer;
-    let kind = &open.shown().answer_kind;
+fn draw_explanation(
+    page: &PageHandle,
+    open: &OpenLesson,
+    question: &PredictionQuestion,
+    answer: AnsweredPrediction,
+) -> Html {
+    let AnsweredPrediction { chosen, right } = answer;
+    let kind = &open.step_presentation().answer_kind;
     let picked =
         question.choices.iter().enumerate().filter(|(at, _)| chosen.is_some_and(|it| kind.has(it, *at)));
     let replies = picked.filter_map(|(_, choice)| choice.reply.as_ref());
@@ -114,16 +124,17 @@ fn explanation(page: &Page, open: &Open, question: &Question, answer: Prediction
             if chosen.is_some() {
                 <p>
                     <b class={if is_right { "is-right" } else { "is-wrong" }}>{ say!("learn-verdict", right = is_right).into_html() }</b>
-                    { for replies.flat_map(|reply| [" ".into(), words(reply)]) }
+                    { for replies.flat_map(|reply| [" ".into(), draw_text(reply)]) }
                 </p>
             }
             if matches!(kind, AnswerKind::Number(_)) && !is_right { <p>{ say!("learn-right-number", number = right.to_string()).into_html() }</p> }
-            <p class="because">{ words(&question.because) }</p>
-            if let Some(button) = evidence(page, open) { <p>{ button }</p> }
+            <p class="because">{ draw_text(&question.because) }</p>
+            if let Some(button) = draw_evidence_button(page, open) { <p>{ button }</p> }
         </div>
     }
 }
 
-fn evidence(page: &Page, open: &Open) -> Option<Html> {
-    open.evidence().map(|_| page_button(page, "lesson-evidence", say!("learn-evidence"), "", replay::prove))
+fn draw_evidence_button(page: &PageHandle, open: &OpenLesson) -> Option<Html> {
+    open.evidence()
+        .map(|_| page_button(page, "lesson-evidence", say!("learn-evidence"), "", playback::show_evidence))
 }

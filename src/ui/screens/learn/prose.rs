@@ -1,37 +1,37 @@
 //! Renders a lesson's text, with its references to servers, entries and rules. The text is never treated as
 //! HTML.
 
-use super::open::{Open, is_address};
+use super::open_lesson::{OpenLesson, is_address};
 use super::source;
 use crate::i18n::say;
-use crate::learn::lesson::{Span, Text, Thing};
+use crate::learn::lesson::{InlineSpan, Paragraph, ReferenceTarget};
 use crate::ui::browser::fetch;
+use crate::ui::labels::term_class;
 use crate::ui::panels::figure2;
-use crate::ui::state::context::{use_page, use_tank, use_view_of};
-use crate::ui::state::page_state::Layout;
-use crate::ui::words::term_class;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
+use crate::ui::state::page_state::PageLayout;
 use yew::prelude::*;
 
 /// Draws a paragraph's spans.
-pub fn words(text: &Text) -> Html {
-    let span = |span: &Span| match span {
-        Span::Plain(words) => with_links(words),
-        Span::Strong(words) => html! { <strong>{ words }</strong> },
-        Span::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },
-        Span::Code(words) => html! { <code>{ words }</code> },
-        Span::Thing(words, thing) => html! { <Pointer words={words.clone()} thing={*thing} /> },
+pub fn draw_text(text: &Paragraph) -> Html {
+    let span = |span: &InlineSpan| match span {
+        InlineSpan::Plain(words) => with_links(words),
+        InlineSpan::Strong(words) => html! { <strong>{ words }</strong> },
+        InlineSpan::Code(lines) if lines.contains('\n') => html! { <code class="lines">{ lines }</code> },
+        InlineSpan::Code(words) => html! { <code>{ words }</code> },
+        InlineSpan::Thing(words, thing) => html! { <InlineReference words={words.clone()} thing={*thing} /> },
     };
     html! { <>{ for text.iter().map(span) }</> }
 }
 
 /// Draws a step's paragraphs and images. A lesson that has no URL shows alternative texts instead of images.
-pub fn paragraphs(open: &Open, step: usize, words: fn(&Text) -> Html) -> Html {
-    let paragraph = |(at, text): (usize, &Text)| {
+pub fn paragraphs(open: &OpenLesson, step: usize, words: fn(&Paragraph) -> Html) -> Html {
+    let paragraph = |(at, text): (usize, &Paragraph)| {
         let picture = open.presentation.steps[step].pictures.iter().find(|picture| picture.paragraph == at);
         match picture.filter(|_| is_address(open.name())) {
             Some(picture) => {
                 let folder = open.name().trim_end_matches(|letter| letter != '/');
-                html! { <img class="lesson-picture" src={fetch::path(folder) + &picture.address} alt={plain(text)} /> }
+                html! { <img class="lesson-picture" src={fetch::escape_path(folder) + &picture.address} alt={plain(text)} /> }
             }
             None => html! { <p>{ words(text) }</p> },
         }
@@ -40,9 +40,12 @@ pub fn paragraphs(open: &Open, step: usize, words: fn(&Text) -> Html) -> Html {
 }
 
 /// Returns a paragraph as plain text.
-pub fn plain(text: &Text) -> String {
-    let words = |span: &Span| match span {
-        Span::Plain(words) | Span::Strong(words) | Span::Code(words) | Span::Thing(words, _) => words.clone(),
+pub fn plain(text: &Paragraph) -> String {
+    let words = |span: &InlineSpan| match span {
+        InlineSpan::Plain(words)
+        | InlineSpan::Strong(words)
+        | InlineSpan::Code(words)
+        | InlineSpan::Thing(words, _) => words.clone(),
     };
     text.iter().map(words).collect()
 }
@@ -58,23 +61,27 @@ fn with_links(words: &str) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct PointerProps {
+struct InlineReferenceProps {
     words: String,
-    thing: Thing,
+    thing: ReferenceTarget,
 }
 
 /// Text that highlights its target on hover. An entry has its term's colour, and a rule links to Figure 2.
 #[component]
-fn Pointer(props: &PointerProps) -> Html {
-    let (tank, page, thing) = (use_tank(), use_page(), props.thing);
-    let term = use_view_of(tank.clone(), thing, |tank, thing| source::term_of(tank, *thing));
+fn InlineReference(props: &InlineReferenceProps) -> Html {
+    let (run_store, page, thing) = (use_run_store(), use_page(), props.thing);
+    let term = use_view_of(run_store.clone(), thing, |run_store, thing| source::term_of(run_store, *thing));
     let (server, lights) = match thing {
-        Thing::Server(id) => (Some(id), None),
-        Thing::Entry(id, index) => (Some(id), Some(format!("[data-log={id}] [data-index='{index}']"))),
-        Thing::Link(from, to) => (None, Some(format!("[data-link={}-{}]", from.min(to), from.max(to)))),
-        Thing::Rule(_) if page.layout != Layout::Workbench => return html! { { &props.words } },
-        Thing::Rule(rule) => {
-            let onclick = move |_: MouseEvent| figure2::point_at(&page, rule);
+        ReferenceTarget::Server(id) => (Some(id), None),
+        ReferenceTarget::Entry(id, index) => {
+            (Some(id), Some(format!("[data-log={id}] [data-index='{index}']")))
+        }
+        ReferenceTarget::Link(from, to) => {
+            (None, Some(format!("[data-link={}-{}]", from.min(to), from.max(to))))
+        }
+        ReferenceTarget::Rule(_) if page.layout != PageLayout::Workbench => return html! { { &props.words } },
+        ReferenceTarget::Rule(rule) => {
+            let onclick = move |_: MouseEvent| figure2::open_rule_dialog(&page, rule);
             return html! { <button type="button" class="text-button" {onclick} title={say!("learn-select-rule").to_string()}>{ &props.words }</button> };
         }
     };

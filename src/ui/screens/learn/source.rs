@@ -1,36 +1,40 @@
 //! Reads what the lesson screen needs from the learner's run, and from runs that it simulates in the
 //! background.
 
-use super::open::Open;
-use crate::i18n::{Said, say};
+use super::open_lesson::OpenLesson;
+use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::{
-    Attempt, Control, Flaw, Lesson, Presentation, Script, Sorting, Step, Stuck, Task, Thing,
+    Lesson, LessonControl, LessonError, LessonPresentation, LessonScript, LessonStep, LessonTask,
+    OrderingPuzzle, ReferenceTarget, StuckReason, TaskAttempt,
 };
 use crate::raft::{Index, Term};
 use crate::sim::{Action, Server, World};
-use crate::timeline::{Recording, Run, Stamped, Timeline};
-use crate::ui::acts::{Do, Kind, On, Scene};
+use crate::timeline::{Recording, Run, TimedAction, Timeline};
+use crate::ui::commands::{CommandContext, CommandTarget, CommandTargetKind, PageCommand};
 use crate::ui::picture::role_key;
-use crate::ui::state::tank::Tank;
+use crate::ui::state::run_store::RunStore;
 
 /// The moment from which the learner acts.
-pub struct Handover {
+pub struct AttemptStart {
     /// Tracks the step's goals and `wrong:` conditions from here on.
-    pub attempt: Attempt,
+    pub attempt: TaskAttempt,
     /// The number of actions before the learner's turn.
     pub actions: usize,
 }
 
-impl Handover {
-    fn of(run: &Run, open: &Open) -> Handover {
-        Handover { attempt: Attempt::new(run, open.step(), open.shown()), actions: run.actions().len() }
+impl AttemptStart {
+    fn of(run: &Run, open: &OpenLesson) -> AttemptStart {
+        AttemptStart {
+            attempt: TaskAttempt::new(run, open.step(), open.step_presentation()),
+            actions: run.actions().len(),
+        }
     }
 }
 
 /// Something that a tool can act on.
 #[derive(Clone, PartialEq)]
-pub struct Target {
-    pub on: On,
+pub struct ToolTarget {
+    pub on: CommandTarget,
     /// The id for `data-target`, and the button's label.
     pub name: String,
     pub label: String,
@@ -38,7 +42,7 @@ pub struct Target {
 
 /// The data for printing a step.
 #[derive(Default)]
-pub struct Printed {
+pub struct PrintedStep {
     /// Each server's description, and the terms of its entries.
     pub servers: Vec<(String, Vec<String>)>,
     /// The right answer.
@@ -46,7 +50,7 @@ pub struct Printed {
 }
 
 /// The last part of a run, to be played in the cluster view.
-pub struct Clip {
+pub struct RunClip {
     /// The whole run.
     pub recording: Recording,
     /// After how many events the part begins.
@@ -55,91 +59,95 @@ pub struct Clip {
     pub lasts_us: u64,
 }
 
-impl Clip {
-    fn since(run: &Run, (from, began_us): Began) -> Clip {
-        Clip { recording: run.recording(), from, lasts_us: run.world().now_us() - began_us }
+impl RunClip {
+    fn since(run: &Run, (from, began_us): ClipStart) -> RunClip {
+        RunClip { recording: run.recording(), from, lasts_us: run.world().now_us() - began_us }
     }
 }
 
 /// The result of playing a question's predicted event.
-pub struct Outcome {
+pub struct PredictionOutcome {
     /// The right answer, if the run decides it.
     pub right: Option<usize>,
     /// The playback of the event.
-    pub clip: Clip,
+    pub clip: RunClip,
     /// The start of the learner's turn after the event.
-    pub handover: Handover,
+    pub handover: AttemptStart,
 }
 
 /// The number of events before a clip, and its start time in microseconds.
-type Began = (u64, u64);
+type ClipStart = (u64, u64);
 
-fn moment(run: &Run) -> Began {
+fn moment(run: &Run) -> ClipStart {
     (run.world().events(), run.world().now_us())
 }
 
 // The learner's run.
 
 /// Begins a step with the run as it is.
-pub fn handover(tank: &Tank, open: &Open) -> Handover {
-    tank.with(|run| Handover::of(run, open))
+pub fn handover(run_store: &RunStore, open: &OpenLesson) -> AttemptStart {
+    run_store.with_run(|run| AttemptStart::of(run, open))
 }
 
 /// Whether the displayed run is the one that the attempt tracks.
-pub fn is_watched(tank: &Tank, attempt: &Attempt) -> bool {
-    tank.with(|run| attempt.watch().is_of(run))
+pub fn is_watched(run_store: &RunStore, attempt: &TaskAttempt) -> bool {
+    run_store.with_run(|run| attempt.watch().is_of(run))
 }
 
 /// Lets an attempt examine at most `steps` more steps. Returns whether it has caught up, and how many actions the run has.
-pub fn follow(tank: &Tank, attempt: &mut Attempt, steps: u64) -> (bool, usize) {
-    tank.with(|run| (attempt.follow(run, steps), run.actions().len()))
+pub fn follow(run_store: &RunStore, attempt: &mut TaskAttempt, steps: u64) -> (bool, usize) {
+    run_store.with_run(|run| (attempt.follow(run, steps), run.actions().len()))
 }
 
-pub fn stuck(tank: &Tank, attempt: &Attempt, open: &Open) -> Option<Stuck> {
-    tank.with(|run| attempt.stuck(run, open.shown()))
+pub fn stuck(run_store: &RunStore, attempt: &TaskAttempt, open: &OpenLesson) -> Option<StuckReason> {
+    run_store.with_run(|run| attempt.stuck(run, open.step_presentation()))
 }
 
-pub fn events(tank: &Tank) -> u64 {
-    tank.with(|run| run.world().events())
+pub fn events(run_store: &RunStore) -> u64 {
+    run_store.with_run(|run| run.world().events())
 }
 
 /// Whether the learner has come to the open step by the lesson's own actions, at whatever times.
-pub fn is_as_shown(tank: &Tank, open: &Open) -> bool {
+pub fn is_as_shown(run_store: &RunStore, open: &OpenLesson) -> bool {
     let actions =
-        |run: &Run| run.actions().iter().map(|done: &Stamped| done.action.clone()).collect::<Vec<_>>();
+        |run: &Run| run.actions().iter().map(|done: &TimedAction| done.action.clone()).collect::<Vec<_>>();
     let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.is_format_2);
-    shown.is_some_and(|shown| tank.with(actions) == actions(&shown))
+    shown.is_some_and(|shown| run_store.with_run(actions) == actions(&shown))
 }
 
 /// What a button or a slider would do now.
-pub fn actions(tank: &Tank, control: &Control, value: u32) -> Result<Vec<Action>, Said> {
-    tank.with(|run| control.actions(run, value))
+pub fn actions(
+    run_store: &RunStore,
+    control: &LessonControl,
+    value: u32,
+) -> Result<Vec<Action>, LocalizedText> {
+    run_store.with_run(|run| control.actions(run, value))
 }
 
 /// Returns the servers or links that a page command applies to now. Messages are chosen in the picture
 /// instead.
-pub fn targets(scene: &Scene, act: &Do) -> Vec<Target> {
-    let mut all = scene.tank.with(|run| candidates(run.world(), act));
-    all.retain(|target| act.look(scene, target.on).is_some_and(|look| look.why_not.is_none()));
+pub fn targets(scene: &CommandContext, act: &PageCommand) -> Vec<ToolTarget> {
+    let mut all = scene.run_store.with_run(|run| candidates(run.world(), act));
+    all.retain(|target| act.button_state(scene, target.on).is_some_and(|look| look.why_not.is_none()));
     all
 }
 
-fn candidates(world: &World, act: &Do) -> Vec<Target> {
+fn candidates(world: &World, act: &PageCommand) -> Vec<ToolTarget> {
     let server = |server: &Server| {
         let id = server.node.id();
         let beats = act.name == "fire" && server.node.is_leader();
         let label = if beats { say!("learn-heartbeat", server = id).into() } else { id.to_string() };
-        Target { on: On::Server(id), name: id.to_string(), label }
+        ToolTarget { on: CommandTarget::Server(id), name: id.to_string(), label }
     };
-    let way = |(from, to)| Target {
-        on: On::Way(from, to),
+    let way = |(from, to)| ToolTarget {
+        on: CommandTarget::Link(from, to),
         name: format!("{from}>{to}"),
         label: format!("{from} → {to}"),
     };
-    match act.on {
-        Kind::All | Kind::Message => Vec::new(),
-        Kind::Server => world.servers().iter().map(server).collect(),
-        Kind::Way => {
+    match act.target_kind {
+        CommandTargetKind::All | CommandTargetKind::Message => Vec::new(),
+        CommandTargetKind::Server => world.servers().iter().map(server).collect(),
+        CommandTargetKind::Link => {
             let pairs = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
             pairs.filter(|(from, to)| from != to).map(way).collect()
         }
@@ -147,102 +155,103 @@ fn candidates(world: &World, act: &Do) -> Vec<Target> {
 }
 
 /// Returns the learner's number of moves, if the run counts as a solution.
-pub fn score(tank: &Tank, task: &Task) -> Option<u32> {
-    tank.with(|run| task.score(run))
+pub fn score(run_store: &RunStore, task: &LessonTask) -> Option<u32> {
+    run_store.with_run(|run| task.score(run))
 }
 
 /// The term of an entry.
-pub fn term_of(tank: &Tank, thing: Thing) -> Option<Term> {
-    tank.with(|run| match thing {
-        Thing::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
-        Thing::Server(_) | Thing::Link(..) | Thing::Rule(_) => None,
+pub fn term_of(run_store: &RunStore, thing: ReferenceTarget) -> Option<Term> {
+    run_store.with_run(|run| match thing {
+        ReferenceTarget::Entry(id, index) => run.world().server(id)?.node.log().term_at(index),
+        ReferenceTarget::Server(_) | ReferenceTarget::Link(..) | ReferenceTarget::Rule(_) => None,
     })
 }
 
 /// Whether a clip is still playing. It ends at its last event, or at a violation.
-pub fn is_happening(tank: &Tank) -> bool {
-    let is_unfinished = !tank.look(Timeline::is_at_end) && tank.unheeded().is_empty();
-    tank.playback().is_some() && (is_unfinished || tank.is_animating())
+pub fn is_playing_clip(run_store: &RunStore) -> bool {
+    let is_unfinished =
+        !run_store.with_timeline(Timeline::is_at_end) && run_store.new_violations().is_empty();
+    run_store.walkthrough().is_some() && (is_unfinished || run_store.is_animating())
 }
 
 // The lesson's own runs.
 
 /// Begins the open step with the lesson's own run: its recording, and the moment at which that ends.
-pub fn beginning(open: &Open) -> Result<(Recording, Handover), Flaw> {
+pub fn beginning(open: &OpenLesson) -> Result<(Recording, AttemptStart), LessonError> {
     let run = run_at_beginning(open)?;
-    Ok((run.recording(), Handover::of(&run, open)))
+    Ok((run.recording(), AttemptStart::of(&run, open)))
 }
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
-fn run_at_beginning(open: &Open) -> Result<Run, Flaw> {
+fn run_at_beginning(open: &OpenLesson) -> Result<Run, LessonError> {
     let mut run = open.lesson.opening(open.progress.step)?;
     if open.visit.answer.is_some() {
-        open.step().happen(&mut run)?;
+        open.step().play_predicted_event(&mut run)?;
     }
     Ok(run)
 }
 
 /// Simulates the event that the open step's question asks about.
-pub fn outcome(tank: &Tank, open: &Open) -> Result<Outcome, Flaw> {
+pub fn outcome(run_store: &RunStore, open: &OpenLesson) -> Result<PredictionOutcome, LessonError> {
     // Start from the learner's run. If the event is impossible there, start from the lesson's own.
-    let own = if open.is_quiz() { run_at_beginning(open) } else { Ok(tank.with(Run::clone)) };
+    let own = if open.is_quiz() { run_at_beginning(open) } else { Ok(run_store.with_run(Run::clone)) };
     let (run, before) = own
-        .and_then(|own| happen(own, open))
-        .or_else(|_| happen(open.lesson.opening(open.progress.step)?, open))?;
-    Ok(Outcome {
+        .and_then(|own| play_predicted_event(own, open))
+        .or_else(|_| play_predicted_event(open.lesson.opening(open.progress.step)?, open))?;
+    Ok(PredictionOutcome {
         right: right(open, &run),
-        clip: Clip::since(&run, before),
-        handover: Handover::of(&run, open),
+        clip: RunClip::since(&run, before),
+        handover: AttemptStart::of(&run, open),
     })
 }
 
-fn right(open: &Open, run: &Run) -> Option<usize> {
+fn right(open: &OpenLesson, run: &Run) -> Option<usize> {
     open.presentation.right(&open.lesson, open.progress.step, run)
 }
 
 /// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
-fn happen(mut run: Run, open: &Open) -> Result<(Run, Began), Flaw> {
+fn play_predicted_event(mut run: Run, open: &OpenLesson) -> Result<(Run, ClipStart), LessonError> {
     let before = moment(&run);
-    open.step().happen(&mut run)?;
+    open.step().play_predicted_event(&mut run)?;
     let question = open.step().question.as_ref();
     let decided = question.is_none() || right(open, &run).is_some();
-    let nothing = || Flaw { line: open.step().line, what: say!("learn-undecided") };
+    let nothing = || LessonError { line: open.step().line, what: say!("learn-undecided") };
     decided.then_some((run, before)).ok_or_else(nothing)
 }
 
 /// A solution of the open step, played from the step's beginning.
-pub fn solution(open: &Open, solution: &Script) -> Result<Clip, Flaw> {
+pub fn solution(open: &OpenLesson, solution: &LessonScript) -> Result<RunClip, LessonError> {
     let mut run = open.lesson.opening(open.progress.step)?;
-    open.step().happen(&mut run)?;
+    open.step().play_predicted_event(&mut run)?;
     let before = moment(&run);
     solution.perform(&mut run)?;
-    Ok(Clip::since(&run, before))
+    Ok(RunClip::since(&run, before))
 }
 
 /// The block `play` of the open step, played on from the learner's own run, if that is possible.
-pub fn play_on(tank: &Tank, open: &Open) -> Option<Clip> {
-    let mut run = tank.with(Run::clone);
+pub fn play_on(run_store: &RunStore, open: &OpenLesson) -> Option<RunClip> {
+    let mut run = run_store.with_run(Run::clone);
     let before = moment(&run);
     open.step().solutions.first()?.perform(&mut run).ok()?;
-    Some(Clip::since(&run, before))
+    Some(RunClip::since(&run, before))
 }
 
 /// How long the longest log gets if the open step goes as the lesson shows it.
-pub fn predict_last_index(open: &Open) -> Option<u64> {
+pub fn predict_last_index(open: &OpenLesson) -> Option<u64> {
     let mut run = open.lesson.opening(open.progress.step).ok()?;
     let measure =
         |run: &Run| run.world().servers().iter().map(|server| server.node.log().last_index().0).max();
     let at_first = measure(&run);
-    open.step().happen(&mut run).ok()?;
+    open.step().play_predicted_event(&mut run).ok()?;
     open.step().solutions.first().map(|solution| solution.perform(&mut run)).transpose().ok()?;
     at_first.max(measure(&run))
 }
 
 /// Returns each step's initial state for printing, or the final state of a step without goals. One run
 /// continues through the steps, as far as they can be played.
-pub fn printed(lesson: &Lesson, presentation: &Presentation) -> Vec<Printed> {
+pub fn printed(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<PrintedStep> {
     let mut run = None;
-    let step = |(at, step): (usize, &Step)| {
+    let step = |(at, step): (usize, &LessonStep)| {
         if at == 0 || step.opening.is_some() {
             run = lesson.opening(at).ok();
         }
@@ -253,7 +262,7 @@ pub fn printed(lesson: &Lesson, presentation: &Presentation) -> Vec<Printed> {
     lesson.steps.iter().enumerate().map(step).collect()
 }
 
-fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usize>) -> Printed {
+fn print_and_play(step: &LessonStep, run: &mut Run, right: &dyn Fn(&Run) -> Option<usize>) -> PrintedStep {
     // The checker reports a solution that fails.
     let solve = |run: &mut Run| _ = step.solutions.first().map(|solution| solution.perform(run));
     if step.goals.is_empty() {
@@ -261,7 +270,7 @@ fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usi
     }
 
     let server = |server: &Server| {
-        let (brief, log) = (server.brief(), server.node.log());
+        let (brief, log) = (server.summary(), server.node.log());
         let role = say!("stage-role", role = if server.up { role_key(brief.role) } else { "crashed" });
         let terms =
             (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
@@ -270,14 +279,14 @@ fn print_and_play(step: &Step, run: &mut Run, right: &dyn Fn(&Run) -> Option<usi
     };
     let servers = run.world().servers().iter().map(server).collect();
 
-    let right = step.happen(run).ok().and_then(|()| right(run));
+    let right = step.play_predicted_event(run).ok().and_then(|()| right(run));
     if !step.goals.is_empty() {
         solve(run);
     }
-    Printed { servers, right }
+    PrintedStep { servers, right }
 }
 
 /// The run that an order of events leads to, from the lesson's opening on.
-pub fn replay(sorting: &Sorting, order: &[usize]) -> Result<Clip, Flaw> {
-    Ok(Clip::since(&sorting.judge(order).1, moment(&sorting.lesson.opening(0)?)))
+pub fn replay(sorting: &OrderingPuzzle, order: &[usize]) -> Result<RunClip, LessonError> {
+    Ok(RunClip::since(&sorting.judge(order).1, moment(&sorting.lesson.opening(0)?)))
 }

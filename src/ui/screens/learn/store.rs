@@ -1,19 +1,19 @@
 //! A student's progress, and the lesson that is open.
 
-use super::open::Open;
-use crate::i18n::{Said, say};
-use crate::learn::record::{Progress, Record};
-use crate::learn::saved::Saved;
-use crate::ui::state::page::{Page, ScreenStore};
+use super::open_lesson::OpenLesson;
+use crate::i18n::{LocalizedText, say};
+use crate::learn::progress::{CourseProgress, LessonProgress};
+use crate::learn::stored_progress::StoredProgress;
+use crate::ui::state::page_handle::{PageHandle, ScreenStore};
 use crate::ui::state::store::StoreRef;
-use crate::ui::state::store::persisted::{Persisted, StoredValue};
-use crate::ui::state::store::storage::KeyStorage;
+use crate::ui::state::store::persisted::{PersistedValue, StoredValue};
+use crate::ui::state::store::storage::KeyValueStorage;
 
-impl StoredValue for Saved {
+impl StoredValue for StoredProgress {
     const KEY: &'static str = "lessons";
 
-    fn parse(text: &str) -> Option<Saved> {
-        Saved::parse(text).ok()
+    fn parse(text: &str) -> Option<StoredProgress> {
+        StoredProgress::parse(text).ok()
     }
 
     fn print(&self) -> Option<String> {
@@ -22,16 +22,16 @@ impl StoredValue for Saved {
 }
 
 pub struct LearnStore {
-    pub saved: Persisted<Saved>,
+    pub saved: PersistedValue<StoredProgress>,
     /// The lesson that was opened last.
-    pub lesson: Option<Open>,
+    pub lesson: Option<OpenLesson>,
 }
 
 impl ScreenStore for LearnStore {
     const IS_PER_STUDENT: bool = true;
 
-    fn load(storage: KeyStorage) -> LearnStore {
-        LearnStore { saved: Persisted::load(storage), lesson: None }
+    fn load(storage: KeyValueStorage) -> LearnStore {
+        LearnStore { saved: PersistedValue::load(storage), lesson: None }
     }
 
     fn refresh(&mut self) {
@@ -40,28 +40,28 @@ impl ScreenStore for LearnStore {
 }
 
 impl LearnStore {
-    pub fn record(&self) -> &Record {
+    pub fn record(&self) -> &CourseProgress {
         &self.saved.get().record
     }
 
-    pub fn progress(&self, lesson: &str) -> Option<Progress> {
+    pub fn progress(&self, lesson: &str) -> Option<LessonProgress> {
         self.record().lessons.iter().find(|progress| progress.lesson == lesson).cloned()
     }
 
     /// Returns a warning if stored progress could not be read or saved.
-    pub fn warning(&self) -> Option<Said> {
-        if self.saved.is_beside || self.saved.get().unread().next().is_some() {
+    pub fn warning(&self) -> Option<LocalizedText> {
+        if self.saved.uses_fallback_key || self.saved.get().unread().next().is_some() {
             return Some(say!("learn-record-unread"));
         }
         (!self.saved.is_saved()).then(|| say!("learn-record-not-kept"))
     }
 
     /// Stores what has changed in the lesson, beside what other tabs have done in it.
-    fn replace_lesson(&mut self, mut lesson: Open) {
+    fn replace_lesson(&mut self, mut lesson: OpenLesson) {
         lesson.progress.done |= lesson.is_complete();
         let after = lesson.progress.clone();
         let changed = self.lesson.replace(lesson).filter(|old| old.progress != after && !old.is_quiz());
-        let Some(Open { progress: before, .. }) = changed else { return };
+        let Some(OpenLesson { progress: before, .. }) = changed else { return };
         self.saved.edit(move |saved| {
             let lessons = &mut saved.record.lessons;
             let stored = lessons.iter().position(|progress| progress.lesson == after.lesson);
@@ -72,22 +72,22 @@ impl LearnStore {
     }
 }
 
-pub fn get(page: &Page) -> StoreRef<LearnStore> {
+pub fn get(page: &PageHandle) -> StoreRef<LearnStore> {
     page.store()
 }
 
 /// The lesson on the screen.
-pub fn lesson(page: &Page) -> Option<Open> {
+pub fn lesson(page: &PageHandle) -> Option<OpenLesson> {
     page.latest().screen.is_lesson().then(|| get(page).read().lesson.clone())?
 }
 
-pub fn update_lesson(page: &Page, change: impl FnOnce(&mut Open)) {
+pub fn update_lesson(page: &PageHandle, change: impl FnOnce(&mut OpenLesson)) {
     let Some(mut lesson) = get(page).read().lesson.clone() else { return };
     change(&mut lesson);
     save_lesson(page, lesson);
 }
 
-fn save_lesson(page: &Page, lesson: Open) {
+fn save_lesson(page: &PageHandle, lesson: OpenLesson) {
     if !lesson.progress.answers.is_empty() || !lesson.progress.reached.is_empty() {
         page.platform().storage.persist();
     }
@@ -100,11 +100,11 @@ fn save_lesson(page: &Page, lesson: Open) {
 }
 
 /// Counts the answer to a practice question.
-pub fn count_answer(page: &Page, is_right: bool) {
+pub fn count_answer(page: &PageHandle, is_right: bool) {
     get(page).update(|store| store.saved.edit(move |saved| saved.record.count(is_right)));
 }
 
 /// Whether the student has ever begun a lesson. This runs at start-up, so it avoids parsing the progress.
-pub fn has_begun(page: &Page, student: usize) -> bool {
-    page.platform().storage.of_student(student).get(Saved::KEY).is_some()
+pub fn has_begun(page: &PageHandle, student: usize) -> bool {
+    page.platform().storage.for_student(student).get(StoredProgress::KEY).is_some()
 }

@@ -1,25 +1,27 @@
 //! The tools on a step's card: the lesson's own buttons and sliders, and page commands with their targets.
 
-use super::open::Open;
+use super::open_lesson::OpenLesson;
 use super::source;
 use crate::i18n::say;
-use crate::learn::lesson::Control;
+use crate::learn::lesson::LessonControl;
 use crate::sim::Action;
-use crate::ui::acts::{self, Do, DoButton, Kind, On, Scene};
-use crate::ui::browser::sight::Revealed;
-use crate::ui::panels::ask::Ask;
-use crate::ui::panels::console::Console;
-use crate::ui::pieces::button::{button, page_button};
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::{use_page, use_tank, use_view, use_view_of};
-use crate::ui::state::page_state::Change;
-use crate::ui::state::tank::{Tank, Tone};
-use crate::ui::words::sentence;
+use crate::ui::browser::scrolling::ScrollIntoView;
+use crate::ui::commands::{
+    self, CommandButton, CommandContext, CommandTarget, CommandTargetKind, PageCommand,
+};
+use crate::ui::labels::sentence;
+use crate::ui::panels::console::ConsolePanel;
+use crate::ui::panels::request_field::RequestField;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view, use_view_of};
+use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::widgets::button::{button, page_button};
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 /// The tools shown for a step that allows everything. The inboxes and the console offer the rest.
-const USUAL: [&str; 11] = [
+const DEFAULT_TOOLS: [&str; 11] = [
     "fire",
     "propose",
     "crash",
@@ -38,25 +40,29 @@ const UNFOLDED: usize = 3;
 const LISTED_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ToolboxProps {
-    pub open: Open,
+pub struct StepToolboxProps {
+    pub open: OpenLesson,
 }
 
 /// The tools of the open step.
 #[component]
-pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
-    let (tank, page, shown) = (use_tank(), use_page(), open.shown());
-    let (manual, playing) = *use_view(|tank| (tank.is_manual(), tank.is_playing()));
+pub fn StepToolbox(StepToolboxProps { open }: &StepToolboxProps) -> Html {
+    let (run_store, page, shown) = (use_run_store(), use_page(), open.step_presentation());
+    let (manual, playing) = *use_view(|run_store| (run_store.is_manual(), run_store.is_playing()));
     let names: Vec<&str> =
-        shown.tools.as_ref().map_or(USUAL.into(), |tools| tools.iter().map(String::as_str).collect());
+        shown.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
     let delivers = manual && shown.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
-    let act_of = |name: &str| acts::named(if name == "partition" { "cut-off" } else { name });
-    let tools: Vec<&'static Do> =
-        names.into_iter().filter_map(act_of).filter(|act| act.on != Kind::Message).collect();
+    let act_of = |name: &str| commands::named(if name == "partition" { "cut-off" } else { name });
+    let tools: Vec<&'static PageCommand> = names
+        .into_iter()
+        .filter_map(act_of)
+        .filter(|act| act.target_kind != CommandTargetKind::Message)
+        .collect();
 
     let listed = *use_memo((), |()| {
-        let is_short = |act: &&Do| {
-            source::targets(&Scene { tank: &tank, page: &page }, act).len() + usize::from(!manual)
+        let is_short = |act: &&PageCommand| {
+            source::targets(&CommandContext { run_store: &run_store, page: &page }, act).len()
+                + usize::from(!manual)
                 <= LISTED_MAX
         };
         tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
@@ -67,14 +73,16 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let taken = shown.controls.len() + usize::from(!manual && open.is_challenge());
     let count = if *unfolded { tools.len() } else { UNFOLDED.saturating_sub(taken).max(1) };
 
-    let tool = |act: &'static Do| match act.name {
+    let tool = |act: &'static PageCommand| match act.name {
         "ask" => {
-            let tank = tank.clone();
-            html! { <div key="ask" onsubmit={move |_: SubmitEvent| run_on(&tank)}><Ask /></div> }
+            let run_store = run_store.clone();
+            html! { <div key="ask" onsubmit={move |_: SubmitEvent| resume_time(&run_store)}><RequestField /></div> }
         }
         // An experiment may need an action between two events.
-        "manual" => clock_switch(&tank, manual, open.experiment.is_none()),
-        _ if act.on == Kind::All => html! { <DoButton key={act.name} {act} on={On::All} /> },
+        "manual" => clock_switch(&run_store, manual, open.experiment.is_none()),
+        _ if act.target_kind == CommandTargetKind::All => {
+            html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }
+        }
         tool if listed.is_some() => {
             html! { <b key={tool} data-tool={tool}>{ say!("learn-tool", tool).into_html() }</b> }
         }
@@ -90,7 +98,7 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
     let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
     let has_play = !manual && (!starts_itself || playing || open.visit.status.is_begun);
     let unfold = unfolded.setter();
-    let has_console = *use_memo((), |()| page.console_wanted) < page.console_wanted;
+    let has_console = *use_memo((), |()| page.console_requests) < page.console_requests;
     let offers_console =
         !has_console && tools.len() <= count && (shown.tools.is_none() || !open.presentation.is_format_2);
     // A slider stays when the task is done, since its value is the result.
@@ -104,56 +112,56 @@ pub fn Toolbox(ToolboxProps { open }: &ToolboxProps) -> Html {
                 if delivers { <p class="par">{ say!("learn-tap").into_html() }</p> }
                 { tools.iter().take(count).map(|act| tool(act)).collect::<Html>() }
                 if tools.len() > count { { button("more-tools", say!("learn-more-tools"), "quiet", move || unfold.set(true)) } }
-                if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(Change::Console)) } }
-                if let Some(act) = acts::named("play").filter(|_| has_play) { <DoButton {act} on={On::All} /> }
-                if let Some(act) = chosen.filter(|act| act.on != Kind::All) { <Revealed key={act.name}><Targets {act} /></Revealed> }
-                if has_console { <Revealed><Console /></Revealed> }
+                if offers_console { { page_button(&page, "console", say!("page-tab", name = "console"), "quiet", |page| page.dispatch(PageStateChange::Console)) } }
+                if let Some(act) = commands::named("play").filter(|_| has_play) { <CommandButton {act} on={CommandTarget::All} /> }
+                if let Some(act) = chosen.filter(|act| act.target_kind != CommandTargetKind::All) { <ScrollIntoView key={act.name}><ToolTargets {act} /></ScrollIntoView> }
+                if has_console { <ScrollIntoView><ConsolePanel /></ScrollIntoView> }
             }
         </div>
     };
 
     let follows_answer = open.step().question.is_some() && !open.step().goals.is_empty();
     if follows_answer {
-        html! { <Revealed>{ toolbox }</Revealed> }
+        html! { <ScrollIntoView>{ toolbox }</ScrollIntoView> }
     } else {
         toolbox
     }
 }
 
 /// Starts playing, unless the run is in manual mode.
-fn run_on(tank: &Tank) {
-    if !tank.is_manual() {
-        tank.play();
+fn resume_time(run_store: &RunStore) {
+    if !run_store.is_manual() {
+        run_store.play();
     }
 }
 
-fn clock_switch(tank: &Tank, manual: bool, plays: bool) -> Html {
-    let tank = tank.clone();
+fn clock_switch(run_store: &RunStore, manual: bool, plays: bool) -> Html {
+    let run_store = run_store.clone();
     let onclick = move |_: MouseEvent| {
-        acts::act(&tank, Action::Manual { on: !manual });
-        if manual && plays { tank.play() } else { tank.pause() }
+        commands::dispatch_action(&run_store, Action::Manual { on: !manual });
+        if manual && plays { run_store.play() } else { run_store.pause() }
     };
     html! { <button key="manual" type="button" class="button" data-tool="manual" {onclick}>{ say!("learn-time", manual).into_html() }</button> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct TargetsProps {
-    act: &'static Do,
+struct ToolTargetsProps {
+    act: &'static PageCommand,
 }
 
 /// A button for each current target of a page command.
 #[component]
-fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
-    let (tank, page) = (use_tank(), use_page());
-    let targets = use_view_of(tank.clone(), page.clone(), move |tank, page| {
-        source::targets(&Scene { tank, page }, act)
+fn ToolTargets(&ToolTargetsProps { act }: &ToolTargetsProps) -> Html {
+    let (run_store, page) = (use_run_store(), use_page());
+    let targets = use_view_of(run_store.clone(), page.clone(), move |run_store, page| {
+        source::targets(&CommandContext { run_store: run_store, page }, act)
     });
-    let target = |target: &source::Target| {
-        let (tank, page, on) = (tank.clone(), page.clone(), target.on);
-        let server = matches!(on, On::Server(_)).then(|| target.name.clone());
+    let target = |target: &source::ToolTarget| {
+        let (run_store, page, on) = (run_store.clone(), page.clone(), target.on);
+        let server = matches!(on, CommandTarget::Server(_)).then(|| target.name.clone());
         html! {
             <button type="button" class="button target" data-target={target.name.clone()} data-server={server}
-                onclick={move |_: MouseEvent| act.perform(&Scene { tank: &tank, page: &page }, on)}>{ &target.label }</button>
+                onclick={move |_: MouseEvent| act.perform(&CommandContext { run_store: &run_store, page: &page }, on)}>{ &target.label }</button>
         }
     };
     html! {
@@ -166,29 +174,29 @@ fn Targets(&TargetsProps { act }: &TargetsProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ControlProps {
-    control: Control,
+    control: LessonControl,
     is_over: bool,
 }
 
 /// A button or a slider of the lesson's own.
 #[component]
 fn ControlInput(ControlProps { control, is_over }: &ControlProps) -> Html {
-    let (tank, value) = (use_tank(), use_state(|| control.first_value()));
-    let why_not = use_view_of(tank.clone(), control.clone(), |tank, control| {
-        control.range.is_none().then(|| source::actions(tank, control, 0).err().map(sentence)).flatten()
+    let (run_store, value) = (use_run_store(), use_state(|| control.first_value()));
+    let why_not = use_view_of(run_store.clone(), control.clone(), |run_store, control| {
+        control.range.is_none().then(|| source::actions(run_store, control, 0).err().map(sentence)).flatten()
     });
 
     let own = control.clone();
-    let perform = move |value: u32| match source::actions(&tank, &own, value) {
+    let perform = move |value: u32| match source::actions(&run_store, &own, value) {
         Ok(actions) => {
-            actions.into_iter().for_each(|action| acts::act(&tank, action));
+            actions.into_iter().for_each(|action| commands::dispatch_action(&run_store, action));
             if own.plays {
-                run_on(&tank);
+                resume_time(&run_store);
             }
         }
         // Moving a slider back to the current value is not an error.
         Err(_) if own.range.is_some() => {}
-        Err(why) => tank.notify(Tone::Trouble, why),
+        Err(why) => run_store.notify(NoticeKind::Error, why),
     };
 
     let Some(range) = &control.range else {

@@ -1,8 +1,8 @@
 //! An experiment in the page's address: `?measure=failover&vary=election=150-155,150-300`.
 
 use crate::explore::measure::Experiment;
-use crate::ui::state::setup::screen::Screen;
-use crate::ui::state::setup::url::{decode, encode};
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::state::setup::url_query::{decode, encode};
 
 /// Converts a URL's query to the text of an experiment. A bare `?measure` means the preset `figure-16`.
 pub fn read(query: &str) -> String {
@@ -19,9 +19,9 @@ pub fn read(query: &str) -> String {
     name + &lines
 }
 
-pub fn screen_of(experiment: &Experiment) -> Screen {
+pub fn screen_of(experiment: &Experiment) -> ScreenRoute {
     let pair = |(key, value): (&str, &str)| format!("&{}={}", encode(key), encode(value).replace("%3D", "="));
-    Screen::Measure(format!(
+    ScreenRoute::Measure(format!(
         "measure={}{}",
         experiment.name(),
         experiment.parameters().map(pair).collect::<String>()
@@ -36,7 +36,7 @@ mod tests {
     fn an_experiment_is_read_back_from_its_address() {
         let texts = ["wan\nat=400", "commit\nvary loss 0, 5%\nslider=latency={1..50}\nseed=7"];
         for experiment in texts.map(|text| Experiment::parse(text).unwrap()) {
-            let Screen::Measure(query) = screen_of(&experiment) else { panic!() };
+            let ScreenRoute::Measure(query) = screen_of(&experiment) else { panic!() };
             assert_eq!(Experiment::parse(&read(&format!("lang=zh&{query}"))), Ok(experiment));
         }
         assert_eq!(read("measure"), "figure-16");

@@ -1,24 +1,24 @@
 //! The screen that runs and plots an experiment. The URL holds its state.
 
 mod address;
-mod choice;
+mod experiment_picker;
 
-use crate::explore::measure::{Experiment, Results, TrialRun, preset_names};
-use crate::i18n::{Said, say};
+use crate::explore::measure::{Experiment, ExperimentResults, TrialRun, preset_names};
+use crate::i18n::{LocalizedText, say};
 use crate::ui::browser::files;
 use crate::ui::browser::hooks::clone;
 use crate::ui::panels::plot::{PlotPanel, use_results};
 use crate::ui::panels::shorthand::close_state_note;
-use crate::ui::pieces::button::page_button;
-use crate::ui::pieces::link_field::copied;
-use crate::ui::pieces::notices::{Notices, report};
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::runs::address::with_query;
-use crate::ui::state::context::use_page;
-use crate::ui::state::page::Page;
-use crate::ui::state::setup::screen::Screen;
-use crate::ui::state::tank::{RunAuthor, Tone};
-use choice::{ExperimentForm, PresetList};
+use crate::ui::runs::address_bar::with_query;
+use crate::ui::state::hooks::use_page;
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::run_store::{NoticeKind, RunAuthor};
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::link_field::copy_to_clipboard;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::{Notices, report_error};
+use experiment_picker::{ExperimentForm, PresetList};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -31,7 +31,8 @@ const ADDRESS_DELAY_MS: u32 = 300;
 #[component]
 pub fn MeasureScreen() -> Html {
     let page = use_page();
-    let text = if let Screen::Measure(query) = &page.screen { address::read(query) } else { String::new() };
+    let text =
+        if let ScreenRoute::Measure(query) = &page.screen { address::read(query) } else { String::new() };
     let opened = use_memo(text.clone(), |text| Experiment::parse_interactive(text).map(Rc::new));
 
     // The experiment after a move of the slider that is not in the URL yet, with the number of its
@@ -42,8 +43,9 @@ pub fn MeasureScreen() -> Html {
     use_effect_with(
         ahead.cloned(),
         clone!([page], move |ahead| {
-            let follow =
-                |(_, it): (u32, Rc<Experiment>)| Timeout::new(ADDRESS_DELAY_MS, move || replace(&page, &it));
+            let follow = |(_, it): (u32, Rc<Experiment>)| {
+                Timeout::new(ADDRESS_DELAY_MS, move || replace_address(&page, &it))
+            };
             let timer = ahead.clone().map(follow);
             move || drop(timer)
         }),
@@ -55,7 +57,7 @@ pub fn MeasureScreen() -> Html {
         moved.set(slid.map(|it| (navigation, Rc::new(it))));
     }));
     let on_open = Callback::from(clone!([page, experiment], move |(run, point)| {
-        experiment.iter().for_each(|it| replace(&page, it));
+        experiment.iter().for_each(|it| replace_address(&page, it));
         open_run(&page, &run, point);
     }));
 
@@ -80,46 +82,54 @@ pub fn MeasureScreen() -> Html {
 }
 
 /// Writes an experiment to the current entry of the browser's history, unless the user has left this screen.
-fn replace(page: &Page, experiment: &Experiment) {
+fn replace_address(page: &PageHandle, experiment: &Experiment) {
     let screen = address::screen_of(experiment);
-    if matches!(page.latest().screen, Screen::Measure(_)) && page.addressed_screen() != screen {
+    if matches!(page.latest().screen, ScreenRoute::Measure(_)) && page.addressed_screen() != screen {
         page.set_address(&screen, false);
         page.show(screen);
     }
 }
 
-fn open_run(page: &Page, run: &TrialRun, point: Said) {
-    let tank = page.enter_explore();
-    let opened = tank.open_as(RunAuthor::Page, || tank.open_document(&run.to_document(&point.to_string())));
+fn open_run(page: &PageHandle, run: &TrialRun, point: LocalizedText) {
+    let run_store = page.enter_explore();
+    let opened =
+        run_store.open_as(RunAuthor::Page, || run_store.open_document(&run.to_document(&point.to_string())));
     // Hide the note about the start state, which is irrelevant to a trial.
-    close_state_note(&tank);
-    report(&tank, opened.map(|()| tank.notify(Tone::Sender, say!("measure-opened", point))));
+    close_state_note(&run_store);
+    report_error(
+        &run_store,
+        opened.map(|()| run_store.notify(NoticeKind::Sender, say!("measure-opened", point))),
+    );
 }
 
-fn draw_exports(page: &Page, results: &Rc<Results>) -> Html {
-    let save = |name, format: &'static str, kind: &'static str, write: fn(&Results) -> String| {
+fn draw_exports(page: &PageHandle, results: &Rc<ExperimentResults>) -> Html {
+    let save = |name, format: &'static str, kind: &'static str, write: fn(&ExperimentResults) -> String| {
         let results = Rc::clone(results);
         page_button(page, name, say!("measure-save", format), "small", move |page| {
             let file = format!("wavetank-{}.{}", results.experiment().name(), format.to_ascii_lowercase());
-            if files::offer_as(&write(&results).into(), kind, &file).is_err() {
+            if files::download_as(&write(&results).into(), kind, &file).is_err() {
                 page.warn(say!("measure-not-saved"));
             }
         })
     };
-    let copy = clone!([results], move |page: &Page| {
-        replace(page, results.experiment());
+    let copy = clone!([results], move |page: &PageHandle| {
+        replace_address(page, results.experiment());
         let link = with_query(&address::screen_of(results.experiment()).address(false));
         spawn_local(clone!([page], async move {
-            let outcome = if copied(&link).await { say!("panel-copied") } else { say!("measure-not-copied") };
-            page.tank().notify(Tone::Note, outcome);
+            let outcome = if copy_to_clipboard(&link).await {
+                say!("panel-copied")
+            } else {
+                say!("measure-not-copied")
+            };
+            page.run_store().notify(NoticeKind::Note, outcome);
         }));
     });
 
     html! {
         <p class="measure-exports">
             { page_button(page, "plot-link", say!("measure-copy"), "small", copy) }
-            { save("plot-svg", "SVG", "image/svg+xml", Results::to_svg) }
-            { save("plot-csv", "CSV", "text/csv", Results::to_csv) }
+            { save("plot-svg", "SVG", "image/svg+xml", ExperimentResults::to_svg) }
+            { save("plot-csv", "CSV", "text/csv", ExperimentResults::to_csv) }
         </p>
     }
 }

@@ -1,21 +1,21 @@
 //! A table of grades, and the buttons that save it as a workbook or for a learning platform.
 
-use crate::grading::{Gradebook, Platform, SUMMARY_COLUMNS, workbook};
+use crate::grading::{GradebookCsv, LearningPlatform, SUMMARY_COLUMNS, workbook};
 use crate::i18n::say;
 use crate::ui::browser::files;
-use crate::ui::pieces::button::button;
-use crate::ui::pieces::markup::{around, join, list, table};
-use crate::ui::work::news::GradeSheet;
+use crate::ui::jobs::job_update::GradeSheet;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::markup::{around, join, list, table};
 use js_sys::Uint8Array;
 use yew::prelude::*;
 
 /// Offers bytes as a download. Errors are ignored, because the browser reports a refused download itself.
 fn save(bytes: &[u8], name: &str) {
-    let _ = files::offer_as(&Uint8Array::from(bytes), "application/octet-stream", name);
+    let _ = files::download_as(&Uint8Array::from(bytes), "application/octet-stream", name);
 }
 
 /// Draws the save buttons, the remarks and the table. The caller draws the summary.
-pub fn results(sheet: &GradeSheet) -> Html {
+pub fn draw_results(sheet: &GradeSheet) -> Html {
     let rows = sheet.rows.clone();
     let mut buttons = vec![button("grades-save", say!("grade-save"), "primary", move || {
         save(&workbook(&rows), "grades.xlsx")
@@ -23,9 +23,9 @@ pub fn results(sheet: &GradeSheet) -> Html {
 
     let mut remarks = Vec::new();
 
-    for platform in Platform::ALL {
-        let Gradebook { csv, students, left_out, .. } =
-            Gradebook::new(platform, &sheet.title, sheet.most, &sheet.marks);
+    for platform in LearningPlatform::ALL {
+        let GradebookCsv { csv, students, left_out, .. } =
+            GradebookCsv::new(platform, &sheet.title, sheet.most, &sheet.marks);
         if students > 0 {
             let (label, name) =
                 (say!("grade-save-for", platform = platform.name()), format!("{}.csv", platform.name()));

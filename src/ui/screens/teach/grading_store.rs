@@ -1,8 +1,8 @@
 //! The state of the grading dialog.
 
-use crate::ui::state::page::ScreenStore;
-use crate::ui::state::store::storage::KeyStorage;
-use crate::ui::work::jobs::Job;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::store::storage::KeyValueStorage;
 
 /// What the class had to hand in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,19 +35,19 @@ impl GradingSubject {
 pub struct GradingStore<F> {
     pub subject: Option<GradingSubject>,
     /// The grading job, or the error from loading the lesson. `None` until the lesson has loaded.
-    pub job: Option<Result<Job, String>>,
+    pub job: Option<Result<WorkerJob, String>>,
     pub files: Vec<F>,
 }
 
 impl<F: 'static> ScreenStore for GradingStore<F> {
-    fn load(_: KeyStorage) -> Self {
+    fn load(_: KeyValueStorage) -> Self {
         GradingStore { subject: None, job: None, files: Vec::new() }
     }
 }
 
 impl<F> GradingStore<F> {
     /// Chooses what to grade. `job` is `None` while the lesson's text is loading.
-    pub fn choose(&mut self, subject: GradingSubject, job: Option<Job>) {
+    pub fn choose(&mut self, subject: GradingSubject, job: Option<WorkerJob>) {
         self.subject = Some(subject);
         self.job = job.map(Ok);
     }
@@ -55,13 +55,13 @@ impl<F> GradingStore<F> {
     /// Stores a downloaded lesson, unless the teacher has chosen another meanwhile.
     pub fn receive(&mut self, lesson: String, text: Result<String, String>) {
         if matches!(&self.subject, Some(GradingSubject::Lesson(name)) if *name == lesson) {
-            self.job = Some(text.map(|text| Job::Grade(lesson, text, None)));
+            self.job = Some(text.map(|text| WorkerJob::Grade(lesson, text, None)));
         }
     }
 
     /// Says where students opened the lesson.
     pub fn set_address(&mut self, address: Option<String>) {
-        if let Some(Ok(Job::Grade(_, _, known))) = &mut self.job {
+        if let Some(Ok(WorkerJob::Grade(_, _, known))) = &mut self.job {
             *known = address;
         }
     }
@@ -90,7 +90,7 @@ mod tests {
         store.set_files(Vec::new());
         store.receive("fast".into(), Ok("# Fast".into()));
         store.receive("slow".into(), Err("offline".into()));
-        assert_eq!(store.job, Some(Ok(Job::Grade("fast".into(), "# Fast".into(), None))));
+        assert_eq!(store.job, Some(Ok(WorkerJob::Grade("fast".into(), "# Fast".into(), None))));
         assert_eq!(store.files, ["ada.json"]);
 
         store.clear();

@@ -1,20 +1,20 @@
 //! A teacher's tools: grading a class, and recording a lesson.
 
+mod custom_lessons;
 mod grade_table;
-mod grades;
+mod grades_dialog;
 mod grading_store;
-mod own_lessons;
+mod lesson_recorder;
 mod server_grades;
-mod studio;
 
-pub use grades::{GradesDialog, open_class};
-pub use studio::Studio;
+pub use grades_dialog::{GradesDialog, open_class};
+pub use lesson_recorder::LessonRecorder;
 
-use crate::ui::screens::learn::Lessons;
-use own_lessons::OwnLessons;
+use crate::ui::screens::learn::CourseMap;
+use custom_lessons::CustomLessonList;
 use yew::prelude::*;
 
 /// The map of the course, with the teacher's own lessons and tools.
 pub fn draw_course_map() -> Html {
-    html! { <Lessons><OwnLessons /></Lessons> }
+    html! { <CourseMap><CustomLessonList /></CourseMap> }
 }

@@ -1,20 +1,20 @@
 //! Grades the servers of a class. Each runs through all stages in a sandbox of its own, once the teacher asks for it.
 
-use super::grade_table::results;
-use crate::grading::Mark;
-use crate::grading::servers::ServerSubmission;
+use super::grade_table::draw_results;
+use crate::grading::FileMark;
+use crate::grading::submitted_servers::ServerSubmission;
 use crate::i18n::{self, say};
-use crate::ui::pieces::markup::{around, element};
-use crate::ui::work::job::use_job;
-use crate::ui::work::jobs::Job;
-use crate::ui::work::news::{GradeSheet, News};
-use crate::ui::work::sandbox::{Sandbox, Stop};
-use crate::ui::work::scripts;
+use crate::ui::jobs::editor_bindings;
+use crate::ui::jobs::job_hook::use_job;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::{GradeSheet, JobUpdate};
+use crate::ui::jobs::sandbox::{CodeSandbox, SandboxError};
+use crate::ui::widgets::markup::{around, element};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-use wavetank_guest::Stage;
-use wavetank_guest::jobs::{self, Reply};
+use wavetank_guest::CourseStage;
+use wavetank_guest::page_jobs::{self, JudgeReply};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub struct ServerGradesProps {
 }
 
 /// The sandbox of the server that is being graded. The grading ends when this is dropped.
-type Running = RefCell<Option<Sandbox>>;
+type ActiveSandbox = RefCell<Option<CodeSandbox>>;
 
 /// The result of testing one student's server.
 #[derive(Clone, Default)]
@@ -42,13 +42,13 @@ impl ServerScore {
     }
 
     /// `reached` is the last stage that began, in which a server that crashed or hung has failed.
-    fn from_reply(reply: Result<Reply, Stop>, reached: Stage) -> ServerScore {
+    fn from_reply(reply: Result<JudgeReply, SandboxError>, reached: CourseStage) -> ServerScore {
         let (passed, notes) = match reply {
-            Ok(Reply::Failed(report)) => (report.stage as u32 - 1, report.verdict.sentence),
-            Ok(Reply::Passed(_)) => (Stage::ALL.len() as u32, String::new()),
-            Err(Stop::Code(why, _)) => (reached as u32 - 1, why),
-            Err(Stop::Page(why)) => return ServerScore::not_graded(&why),
-            Ok(Reply::Watched(_)) | Err(Stop::Closed) => return ServerScore::default(),
+            Ok(JudgeReply::Failed(report)) => (report.stage as u32 - 1, report.verdict.sentence),
+            Ok(JudgeReply::Passed(_)) => (CourseStage::ALL.len() as u32, String::new()),
+            Err(SandboxError::Code(why, _)) => (reached as u32 - 1, why),
+            Err(SandboxError::Page(why)) => return ServerScore::not_graded(&why),
+            Ok(JudgeReply::Watched(_)) | Err(SandboxError::Closed) => return ServerScore::default(),
         };
         ServerScore { stages_passed: Some(passed), notes }
     }
@@ -57,27 +57,27 @@ impl ServerScore {
 /// Tests the servers in turn, and shows the scores after each.
 async fn grade(
     found: Vec<ServerSubmission>,
-    running: std::rc::Weak<Running>,
+    running: std::rc::Weak<ActiveSandbox>,
     show: UseStateSetter<Vec<ServerScore>>,
 ) {
     let mut scores = Vec::new();
-    let loaded = scripts::load().await;
+    let loaded = editor_bindings::load().await;
     for submission in found {
         let score = match (&submission.server, &loaded, running.upgrade()) {
             (_, _, None) => return,
             (Err(why), ..) | (_, Err(why), _) => ServerScore::not_graded(why),
             (Ok(server), _, Some(running)) => {
-                let sandbox = Sandbox::new(server.language);
-                let reached = Rc::new(Cell::new(Stage::Vote));
+                let sandbox = CodeSandbox::new(server.language);
+                let reached = Rc::new(Cell::new(CourseStage::Vote));
                 let current = Rc::clone(&reached);
-                let job = jobs::Job::Test(Stage::ALL.into());
+                let job = page_jobs::JudgeJob::Test(CourseStage::ALL.into());
                 let reply = sandbox.begin(&server.code, &job, move |(stage, _)| current.set(stage));
                 running.replace(Some(sandbox));
                 // Only the dialog may keep the sandbox alive, so that closing it stops the test.
                 drop(running);
 
                 let mut score = ServerScore::from_reply(reply.await, reached.get());
-                let taken = scripts::taken_parts(&server.code);
+                let taken = editor_bindings::taken_parts(&server.code);
                 if !taken.is_empty() {
                     let note = say!("grade-server-parts", stages = i18n::all(taken));
                     score.notes = format!("{note} {}", score.notes);
@@ -103,17 +103,23 @@ fn build_sheet(scores: &[ServerScore], found: &[ServerSubmission]) -> GradeSheet
         let stages = score.stages_passed.map(|passed| passed.to_string()).unwrap_or_default();
         let language = server.as_ref().map_or("", |server| server.language.name);
         rows.push(vec![file.clone(), student.clone(), stages, language.into(), score.notes.trim().into()]);
-        marks.push(Mark { file: file.clone(), whole_path: file.clone(), points: score.stages_passed });
+        marks.push(FileMark { file: file.clone(), whole_path: file.clone(), points: score.stages_passed });
     }
-    GradeSheet { rows, marks, title: "Raft".into(), most: Stage::ALL.len() as u32, ..GradeSheet::default() }
+    GradeSheet {
+        rows,
+        marks,
+        title: "Raft".into(),
+        most: CourseStage::ALL.len() as u32,
+        ..GradeSheet::default()
+    }
 }
 
 /// Finds the servers in the files, and shows their grades with a button that starts and stops the tests.
 #[component]
 pub fn ServerGrades(props: &ServerGradesProps) -> Html {
-    let news = use_job(Job::Servers, props.files.clone());
+    let news = use_job(WorkerJob::Servers, props.files.clone());
     let scores = use_state(Vec::new);
-    let running = use_state(|| None::<Rc<Running>>);
+    let running = use_state(|| None::<Rc<ActiveSandbox>>);
     let clear = scores.setter();
     let stop = running.setter();
     use_effect_with(props.files.clone(), move |_| {
@@ -122,8 +128,8 @@ pub fn ServerGrades(props: &ServerGradesProps) -> Html {
     });
 
     let found = match &*news {
-        News::Servers(found) => found.clone(),
-        News::Failed(why) => return around("p", "trouble", why.clone().into()),
+        JobUpdate::Servers(found) => found.clone(),
+        JobUpdate::Failed(why) => return around("p", "trouble", why.clone().into()),
         _ => return element("p", &say!("grade-working").to_string()),
     };
     let done = scores.len();
@@ -134,7 +140,7 @@ pub fn ServerGrades(props: &ServerGradesProps) -> Html {
     let show = scores.setter();
     let toggled = running.setter();
     let onclick = move |_: MouseEvent| {
-        let running = (!is_running).then(Rc::<Running>::default);
+        let running = (!is_running).then(Rc::<ActiveSandbox>::default);
         if let Some(running) = &running {
             show.set(Vec::new());
             spawn_local(grade(found.clone(), Rc::downgrade(running), show.clone()));
@@ -145,7 +151,7 @@ pub fn ServerGrades(props: &ServerGradesProps) -> Html {
         <>
             <p role="status">{ say!("grade-servers-done", done, all).to_string() }</p>
             <p><button type="button" class="button" data-do="grade-servers" {onclick}>{ say!("grade-servers-run", is_running).to_string() }</button></p>
-            if done > 0 { { results(&sheet) } }
+            if done > 0 { { draw_results(&sheet) } }
         </>
     }
 }

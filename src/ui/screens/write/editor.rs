@@ -1,16 +1,16 @@
 //! Mounts the code editor (`static/write/editor.js`), and keeps its text in sync with the stored code.
 
-use super::run::WriteScreen;
+use super::controller::WriteScreenController;
 use super::store::TestOutcome;
 use crate::i18n::say;
-use crate::ui::work::scripts::{CodeEditor, EditorOptions, create_editor};
+use crate::ui::jobs::editor_bindings::{CodeEditor, EditorOptions, create_editor};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 /// The number of the line on which a method is defined.
-fn line_of(code: &str, method: &str) -> Option<u32> {
+fn find_method_line(code: &str, method: &str) -> Option<u32> {
     let defines = |line: &str| {
         let rest = line.trim_start().trim_start_matches("def ").strip_prefix(method);
         rest.is_some_and(|rest| rest.starts_with('('))
@@ -19,7 +19,11 @@ fn line_of(code: &str, method: &str) -> Option<u32> {
 }
 
 /// Creates the editor inside `parent`. Every edit updates `shown` and the stored code.
-fn create(screen: &WriteScreen, parent: &NodeRef, shown: Rc<RefCell<String>>) -> Option<CodeEditor> {
+fn create(
+    screen: &WriteScreenController,
+    parent: &NodeRef,
+    shown: Rc<RefCell<String>>,
+) -> Option<CodeEditor> {
     let language = screen.language();
     shown.replace(screen.shown_code());
     let options = serde_json::json!({
@@ -42,7 +46,7 @@ fn create(screen: &WriteScreen, parent: &NodeRef, shown: Rc<RefCell<String>>) ->
 
 /// Mounts a code editor in the element to which the returned reference is attached.
 #[hook]
-pub fn use_editor(screen: &WriteScreen) -> NodeRef {
+pub fn use_editor(screen: &WriteScreenController) -> NodeRef {
     let parent = use_node_ref();
     let editor = use_mut_ref(|| None);
     let shown = use_mut_ref(String::new);
@@ -57,7 +61,7 @@ pub fn use_editor(screen: &WriteScreen) -> NodeRef {
         move || editor.take().iter().for_each(CodeEditor::remove)
     });
 
-    let first_line = line_of(&screen.shown_code(), store.handler());
+    let first_line = find_method_line(&screen.shown_code(), store.handler());
     let with_editor = move |call: &dyn Fn(&CodeEditor)| editor.borrow().iter().for_each(call);
     let [set_value, show_line, mark_line] = [(); 3].map(|()| with_editor.clone());
     let screen = screen.clone();

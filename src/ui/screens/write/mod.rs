@@ -1,18 +1,18 @@
 //! The screen *Write your own*, where a learner writes a Raft server in stages and tests it.
 
+mod controller;
 mod editor;
-mod file;
-mod guide;
-mod picture;
-mod place;
-mod result;
-mod run;
-mod seats;
+mod failure_diagram;
+mod file_menu;
+mod guest_badge;
+mod layout;
 mod source;
+mod stage_guide;
 mod store;
+mod test_result;
 #[cfg(test)]
 mod tests;
 
-pub use file::open_files;
-pub use place::Write;
-pub use seats::Seats;
+pub use file_menu::open_files;
+pub use guest_badge::GuestServersBadge;
+pub use layout::WriteYourOwn;

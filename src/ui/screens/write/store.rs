@@ -1,16 +1,16 @@
 //! The state of *Write your own*, apart from the code. It outlives the components, so a test result survives
 //! a visit to another screen.
 
-use crate::grading::servers::checked;
+use crate::grading::submitted_servers::normalise_code;
 use crate::i18n::say;
 use crate::timeline::link;
-use crate::ui::state::code::CodeStore;
-use crate::ui::state::page::ScreenStore;
-use crate::ui::state::setup::screen::CodeLink;
-use crate::ui::state::store::storage::KeyStorage;
+use crate::ui::state::learner_code::LearnerCodeStore;
+use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::setup::screen_route::CodeLink;
+use crate::ui::state::store::storage::KeyValueStorage;
 use std::rc::Rc;
-use wavetank_guest::jobs::{Done, Reply, Report};
-use wavetank_guest::{LANGUAGES, Language, Stage, Verdict};
+use wavetank_guest::page_jobs::{JudgeProgress, JudgeReply, PageFailureReport};
+use wavetank_guest::{CourseStage, JudgeVerdict, LANGUAGES, ProgrammingLanguage};
 
 const LANGUAGE: &str = "write.language";
 const STAGE: &str = "write.stage";
@@ -19,57 +19,60 @@ const STAGE: &str = "write.stage";
 pub enum TestOutcome {
     Untested,
     /// This stage passed, with these notes.
-    Passed(Stage, Vec<Verdict>),
-    Failed(Rc<Report>),
+    Passed(CourseStage, Vec<JudgeVerdict>),
+    Failed(Rc<PageFailureReport>),
     /// The code could not be run, perhaps because of this line.
     Stopped(String, Option<u64>),
 }
 
 /// The kind of job that the sandbox is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Activity {
+pub enum SandboxActivity {
     Test,
     Cost,
     Watch,
 }
 
-pub struct WriteStore {
-    storage: KeyStorage,
-    own_language: Language,
+pub struct WriteScreenStore {
+    storage: KeyValueStorage,
+    own_language: ProgrammingLanguage,
     link: Option<CodeLink>,
     /// The code from a shared link. It is shown in place of the learner's, and is not stored.
-    pub linked: Option<(Language, String)>,
-    pub stage: Stage,
+    pub linked: Option<(ProgrammingLanguage, String)>,
+    pub stage: CourseStage,
     pub outcome: TestOutcome,
     /// The running job. Clearing this cancels it.
-    pub progress: Option<(Activity, Done)>,
+    pub progress: Option<(SandboxActivity, JudgeProgress)>,
     /// How far Python has loaded, in percent, while it is loading.
     pub python_loaded: Option<u64>,
 }
 
 /// Returns a course stage's number, as used in messages and in the browser's storage.
-pub fn number(stage: Stage) -> String {
+pub fn stage_number(stage: CourseStage) -> String {
     (stage as u8).to_string()
 }
 
-fn unpack(link: &CodeLink) -> Result<Option<(Language, String)>, String> {
+fn unpack(link: &CodeLink) -> Result<Option<(ProgrammingLanguage, String)>, String> {
     let Some(code) = link::code(&link.hash) else { return Ok(None) };
-    let code = checked(&code.map_err(|why| why.to_string())?)?;
-    Ok(Some((Language::named(&link.language).ok_or(say!("write-link-no-language"))?, code)))
+    let code = normalise_code(&code.map_err(|why| why.to_string())?)?;
+    Ok(Some((ProgrammingLanguage::named(&link.language).ok_or(say!("write-link-no-language"))?, code)))
 }
 
-impl ScreenStore for WriteStore {
+impl ScreenStore for WriteScreenStore {
     const IS_PER_STUDENT: bool = true;
 
-    fn load(storage: KeyStorage) -> WriteStore {
+    fn load(storage: KeyValueStorage) -> WriteScreenStore {
         let stored = storage.get(STAGE).unwrap_or_default();
-        let language = storage.get(LANGUAGE).and_then(|name| Language::named(&name));
-        WriteStore {
+        let language = storage.get(LANGUAGE).and_then(|name| ProgrammingLanguage::named(&name));
+        WriteScreenStore {
             storage,
             own_language: language.unwrap_or(LANGUAGES[0]),
             link: None,
             linked: None,
-            stage: Stage::ALL.into_iter().find(|stage| number(*stage) == stored).unwrap_or(Stage::Vote),
+            stage: CourseStage::ALL
+                .into_iter()
+                .find(|stage| stage_number(*stage) == stored)
+                .unwrap_or(CourseStage::Vote),
             outcome: TestOutcome::Untested,
             progress: None,
             python_loaded: None,
@@ -77,9 +80,9 @@ impl ScreenStore for WriteStore {
     }
 }
 
-impl WriteStore {
+impl WriteScreenStore {
     /// The language of the code that is shown.
-    pub fn language(&self) -> Language {
+    pub fn language(&self) -> ProgrammingLanguage {
         self.linked.as_ref().map_or(self.own_language, |(language, _)| *language)
     }
 
@@ -89,13 +92,13 @@ impl WriteStore {
         self.progress = None;
     }
 
-    pub fn open_stage(&mut self, stage: Stage) {
-        self.storage.set(STAGE, &number(stage));
+    pub fn open_stage(&mut self, stage: CourseStage) {
+        self.storage.set(STAGE, &stage_number(stage));
         self.stage = stage;
         self.show(TestOutcome::Untested);
     }
 
-    pub fn open_language(&mut self, language: Language) {
+    pub fn open_language(&mut self, language: ProgrammingLanguage) {
         self.storage.set(LANGUAGE, language.name);
         self.own_language = language;
         self.show(TestOutcome::Untested);
@@ -116,20 +119,25 @@ impl WriteStore {
     }
 
     /// Returns the open stage, or all stages if it is the last one or the code came from a link.
-    pub fn stages_to_test(&self) -> Vec<Stage> {
-        if self.stage == Stage::Storm || self.linked.is_some() { Stage::ALL.into() } else { vec![self.stage] }
+    pub fn stages_to_test(&self) -> Vec<CourseStage> {
+        if self.stage == CourseStage::Storm || self.linked.is_some() {
+            CourseStage::ALL.into()
+        } else {
+            vec![self.stage]
+        }
     }
 
     /// Shows a test's result, and records the passed stages unless the code came from a link.
-    pub fn finish_test(&mut self, reply: Reply, code: &mut CodeStore) {
+    pub fn finish_test(&mut self, reply: JudgeReply, code: &mut LearnerCodeStore) {
         let stages = self.stages_to_test();
         let (failed, outcome) = match reply {
-            Reply::Failed(report) => (Some(report.stage), TestOutcome::Failed(report.into())),
-            Reply::Passed(notes) => (None, TestOutcome::Passed(stages[stages.len() - 1], notes)),
-            Reply::Watched(_) => return,
+            JudgeReply::Failed(report) => (Some(report.stage), TestOutcome::Failed(report.into())),
+            JudgeReply::Passed(notes) => (None, TestOutcome::Passed(stages[stages.len() - 1], notes)),
+            JudgeReply::Watched(_) => return,
         };
 
-        let counts = |stage: &Stage| self.linked.is_none() && failed.is_none_or(|failed| *stage <= failed);
+        let counts =
+            |stage: &CourseStage| self.linked.is_none() && failed.is_none_or(|failed| *stage <= failed);
         for stage in stages.into_iter().filter(counts) {
             code.set_passed(self.own_language, stage, Some(stage) != failed);
         }
@@ -139,11 +147,11 @@ impl WriteStore {
     /// Returns the name of the method that the learner should edit first in the open stage.
     pub fn handler(&self) -> &'static str {
         let names = match self.stage {
-            Stage::Vote => ["on_request_vote", "onRequestVote"],
-            Stage::Win | Stage::Lead => ["on_timer", "onTimer"],
-            Stage::Follow => ["on_append_entries", "onAppendEntries"],
-            Stage::Commit => ["on_command", "onCommand"],
-            Stage::Survive | Stage::Storm => ["on_message", "onMessage"],
+            CourseStage::Vote => ["on_request_vote", "onRequestVote"],
+            CourseStage::Win | CourseStage::Lead => ["on_timer", "onTimer"],
+            CourseStage::Follow => ["on_append_entries", "onAppendEntries"],
+            CourseStage::Commit => ["on_command", "onCommand"],
+            CourseStage::Survive | CourseStage::Storm => ["on_message", "onMessage"],
         };
         names[usize::from(self.language() != LANGUAGES[0])]
     }

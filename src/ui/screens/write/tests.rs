@@ -1,38 +1,38 @@
 //! Tests how *Write your own* stores code and progress, across tabs, links and a full storage.
 
-use super::store::{Activity, TestOutcome, WriteStore};
-use crate::ui::state::code::CodeStore;
-use crate::ui::state::page::ScreenStore;
-use crate::ui::state::setup::screen::CodeLink;
-use crate::ui::state::store::storage::{KeyStorage, MemoryStorage, StorageBackend};
+use super::store::{SandboxActivity, TestOutcome, WriteScreenStore};
+use crate::ui::state::learner_code::LearnerCodeStore;
+use crate::ui::state::page_handle::ScreenStore;
+use crate::ui::state::setup::screen_route::CodeLink;
+use crate::ui::state::store::storage::{KeyValueStorage, MemoryStorage, StorageBackend};
 use std::rc::Rc;
-use wavetank_guest::jobs::Reply;
-use wavetank_guest::{LANGUAGES, Language, Stage};
+use wavetank_guest::page_jobs::JudgeReply;
+use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 
-const PYTHON: Language = LANGUAGES[0];
+const PYTHON: ProgrammingLanguage = LANGUAGES[0];
 
 fn open_tab<T: ScreenStore>(storage: &Rc<MemoryStorage>) -> T {
-    T::load(KeyStorage::new(storage.clone()))
+    T::load(KeyValueStorage::new(storage.clone()))
 }
 
-fn list_versions(code: &CodeStore) -> Vec<String> {
+fn list_versions(code: &LearnerCodeStore) -> Vec<String> {
     code.written(PYTHON).into_iter().chain(code.earlier(PYTHON)).collect()
 }
 
 #[test]
 fn versions_outlast_conflicts_files_and_resets_and_come_back_in_turn() {
     let storage = Rc::default();
-    let [mut one, mut other]: [CodeStore; 2] = [open_tab(&storage), open_tab(&storage)];
+    let [mut one, mut other]: [LearnerCodeStore; 2] = [open_tab(&storage), open_tab(&storage)];
     one.edit(PYTHON, "", "a");
     one.edit(PYTHON, "a", "ab");
     other.edit(PYTHON, "a", "ac");
-    one.set_passed(PYTHON, Stage::Win, true);
+    one.set_passed(PYTHON, CourseStage::Win, true);
     one.merge(PYTHON, "file");
     one.merge(PYTHON, "ab");
-    assert!(one.has_passed(PYTHON, Stage::Win));
+    assert!(one.has_passed(PYTHON, CourseStage::Win));
     for expected in [["ac", "file", "ab"], ["file", "ab", "ac"], ["ab", "ac", "file"], ["ac", "file", "ab"]] {
         assert_eq!(list_versions(&open_tab(&storage)), expected);
-        other.bring_back(PYTHON);
+        other.restore_earlier(PYTHON);
     }
     for attempt in 0..20 {
         one.adopt(PYTHON, "starter");
@@ -44,14 +44,14 @@ fn versions_outlast_conflicts_files_and_resets_and_come_back_in_turn() {
 #[test]
 fn a_full_storage_loses_nothing_and_catches_up() {
     let storage = Rc::default();
-    let mut code: CodeStore = open_tab(&storage);
+    let mut code: LearnerCodeStore = open_tab(&storage);
     code.edit(PYTHON, "", "stored");
     storage.is_full.set(true);
     code.adopt(PYTHON, "new");
     assert!(!code.is_saved());
     assert_eq!(list_versions(&open_tab(&storage)), ["stored"]);
     storage.is_full.set(false);
-    open_tab::<CodeStore>(&storage).edit(PYTHON, "stored", "other");
+    open_tab::<LearnerCodeStore>(&storage).edit(PYTHON, "stored", "other");
     code.refresh();
     assert!(code.is_saved());
     assert_eq!(list_versions(&open_tab(&storage)), ["other", "new", "stored"]);
@@ -61,19 +61,19 @@ fn a_full_storage_loses_nothing_and_catches_up() {
 fn a_link_cancels_the_job_and_passes_no_stage_for_the_learner() {
     let storage = Rc::default();
     let mut code = open_tab(&storage);
-    let mut store: WriteStore = open_tab(&storage);
-    store.open_stage(Stage::Win);
-    store.progress = Some((Activity::Test, (Stage::Win, 0)));
+    let mut store: WriteScreenStore = open_tab(&storage);
+    store.open_stage(CourseStage::Win);
+    store.progress = Some((SandboxActivity::Test, (CourseStage::Win, 0)));
     store.follow_link(Some(&CodeLink {
         language: "javascript".into(),
         hash: "#c1.eJwryUjNLCoGAAjsApA".into(),
     }));
     assert_eq!((&store.linked, store.progress), (&Some((LANGUAGES[1], "theirs".into())), None));
-    store.finish_test(Reply::Passed(Vec::new()), &mut code);
+    store.finish_test(JudgeReply::Passed(Vec::new()), &mut code);
     store.follow_link(None);
-    store.finish_test(Reply::Passed(Vec::new()), &mut code);
+    store.finish_test(JudgeReply::Passed(Vec::new()), &mut code);
     store.follow_link(None);
-    assert_eq!(store.outcome, TestOutcome::Passed(Stage::Win, Vec::new()));
+    assert_eq!(store.outcome, TestOutcome::Passed(CourseStage::Win, Vec::new()));
     assert_eq!(storage.get("server.python.passed").as_deref(), Some("2"));
-    assert_eq!(open_tab::<WriteStore>(&storage).stage, Stage::Win);
+    assert_eq!(open_tab::<WriteScreenStore>(&storage).stage, CourseStage::Win);
 }

@@ -1,6 +1,6 @@
 //! The state that URLs and setup forms describe: the open screen, and a run's setup and options. Needs no
 //! browser.
 
-pub mod options;
-pub mod screen;
-pub mod url;
+pub mod option_presets;
+pub mod screen_route;
+pub mod url_query;

@@ -8,18 +8,18 @@ use std::cell::{Ref, RefCell};
 use std::rc::{Rc, Weak};
 
 /// Keeps a callback subscribed until it is dropped.
-pub type Subscriber = Rc<dyn Fn()>;
+pub type ChangeSubscriber = Rc<dyn Fn()>;
 
 /// A list of callbacks to call on a change. It holds them weakly.
-pub struct Signal<F: ?Sized = dyn Fn()>(RefCell<Vec<Weak<F>>>);
+pub struct ChangeSignal<F: ?Sized = dyn Fn()>(RefCell<Vec<Weak<F>>>);
 
-impl<F: ?Sized> Default for Signal<F> {
+impl<F: ?Sized> Default for ChangeSignal<F> {
     fn default() -> Self {
-        Signal(RefCell::default())
+        ChangeSignal(RefCell::default())
     }
 }
 
-impl<F: ?Sized> Signal<F> {
+impl<F: ?Sized> ChangeSignal<F> {
     pub fn subscribe(&self, subscriber: &Rc<F>) {
         let mut subscribers = self.0.borrow_mut();
         subscribers.retain(|other| other.strong_count() > 0);
@@ -32,24 +32,24 @@ impl<F: ?Sized> Signal<F> {
     }
 }
 
-impl Signal {
+impl ChangeSignal {
     pub fn notify(&self) {
         self.subscribers().for_each(|subscriber| subscriber());
     }
 }
 
 /// A value that can't be changed without notifying its subscribers.
-pub struct Observed<T> {
+pub struct ObservableStore<T> {
     value: RefCell<T>,
-    pub changed: Signal,
+    pub changed: ChangeSignal,
 }
 
 /// A shared handle on an observable value.
-pub type StoreRef<T> = Rc<Observed<T>>;
+pub type StoreRef<T> = Rc<ObservableStore<T>>;
 
-impl<T> Observed<T> {
+impl<T> ObservableStore<T> {
     pub fn new(value: T) -> StoreRef<T> {
-        Rc::new(Observed { value: RefCell::new(value), changed: Signal::default() })
+        Rc::new(ObservableStore { value: RefCell::new(value), changed: ChangeSignal::default() })
     }
 
     /// Borrows the value. The borrow must end before the next update.
@@ -66,14 +66,14 @@ impl<T> Observed<T> {
 
 /// Owns one store of each type. A store is created on first use, so its code loads with its screen.
 #[derive(Default)]
-pub struct StoreMap(RefCell<Vec<(Rc<dyn Any>, Subscriber)>>);
+pub struct StoreMap(RefCell<Vec<(Rc<dyn Any>, ChangeSubscriber)>>);
 
 impl StoreMap {
     /// Returns the store of type `T`, creating it if needed. The subscriber that `create` returns lives as
     /// long as the store.
     pub fn get_or_create<T: 'static>(
         &self,
-        create: impl FnOnce() -> (StoreRef<T>, Subscriber),
+        create: impl FnOnce() -> (StoreRef<T>, ChangeSubscriber),
     ) -> StoreRef<T> {
         let found = self.0.borrow().iter().find_map(|(store, _)| Rc::clone(store).downcast().ok());
         found.unwrap_or_else(|| {

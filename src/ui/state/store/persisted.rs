@@ -1,7 +1,7 @@
 //! Keeps a value in sync with the browser's storage, which other tabs also change and a later version may
 //! have written.
 
-use super::storage::KeyStorage;
+use super::storage::KeyValueStorage;
 
 /// A value that can be stored as text under a fixed key.
 pub trait StoredValue: Default {
@@ -14,22 +14,27 @@ pub trait StoredValue: Default {
 type PendingEdit<T> = Box<dyn Fn(&mut T)>;
 
 /// The stored value, with this tab's edits that the storage has refused so far.
-pub struct Persisted<T> {
-    storage: KeyStorage,
+pub struct PersistedValue<T> {
+    storage: KeyValueStorage,
     value: T,
     /// The text that was last read or written.
-    seen: Option<String>,
+    last_text: Option<String>,
     /// Edits that are not stored yet. They are applied again on top of whatever another tab stores.
     pending: Vec<PendingEdit<T>>,
     /// Whether the text under the main key is unreadable. That text is left untouched, and a second key is
     /// used.
-    pub is_beside: bool,
+    pub uses_fallback_key: bool,
 }
 
-impl<T: StoredValue> Persisted<T> {
-    pub fn load(storage: KeyStorage) -> Persisted<T> {
-        let mut loaded =
-            Persisted { storage, value: T::default(), seen: None, pending: Vec::new(), is_beside: false };
+impl<T: StoredValue> PersistedValue<T> {
+    pub fn load(storage: KeyValueStorage) -> PersistedValue<T> {
+        let mut loaded = PersistedValue {
+            storage,
+            value: T::default(),
+            last_text: None,
+            pending: Vec::new(),
+            uses_fallback_key: false,
+        };
         loaded.refresh();
         loaded
     }
@@ -43,19 +48,19 @@ impl<T: StoredValue> Persisted<T> {
     }
 
     fn key(&self) -> String {
-        format!("{}{}", T::KEY, if self.is_beside { "-beside" } else { "" })
+        format!("{}{}", T::KEY, if self.uses_fallback_key { "-beside" } else { "" })
     }
 
     /// Loads the changes of other tabs.
     pub fn refresh(&mut self) {
         let stored = self.storage.get(&self.key());
-        if stored == self.seen {
+        if stored == self.last_text {
             return;
         }
         match stored.as_deref().map(T::parse) {
-            Some(None) if !self.is_beside => {
-                self.is_beside = true;
-                self.seen = None;
+            Some(None) if !self.uses_fallback_key => {
+                self.uses_fallback_key = true;
+                self.last_text = None;
                 return self.refresh();
             }
             Some(Some(value)) => {
@@ -64,7 +69,7 @@ impl<T: StoredValue> Persisted<T> {
             }
             _ => {}
         }
-        self.seen = stored;
+        self.last_text = stored;
     }
 
     /// Edits the latest value. Returns whether it was stored.
@@ -77,7 +82,7 @@ impl<T: StoredValue> Persisted<T> {
         edit(&mut self.value);
         self.pending.push(edit);
         if let Some(text) = self.value.print().filter(|text| self.storage.set(&self.key(), text)) {
-            self.seen = Some(text);
+            self.last_text = Some(text);
             self.pending.clear();
         }
         self.is_saved()

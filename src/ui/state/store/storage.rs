@@ -1,6 +1,6 @@
 //! Key-value storage for text, with a separate namespace for each student.
 
-use crate::ui::browser::prefs;
+use crate::ui::browser::preferences;
 use std::rc::Rc;
 
 /// The browser's storage, or an in-memory one in tests.
@@ -17,35 +17,35 @@ pub struct BrowserStorage(pub Option<web_sys::Storage>);
 
 impl StorageBackend for BrowserStorage {
     fn get(&self, key: &str) -> Option<String> {
-        self.0.as_ref()?.get_item(&prefs::storage_key(key)).ok()?
+        self.0.as_ref()?.get_item(&preferences::storage_key(key)).ok()?
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
-        self.0.as_ref().is_some_and(|storage| storage.set_item(&prefs::storage_key(key), value).is_ok())
+        self.0.as_ref().is_some_and(|storage| storage.set_item(&preferences::storage_key(key), value).is_ok())
     }
 
     fn persist(&self) {
-        prefs::persist();
+        preferences::persist();
     }
 }
 
 /// The part of a storage that belongs to one student, or the part that all share.
 #[derive(Clone)]
-pub struct KeyStorage {
+pub struct KeyValueStorage {
     backend: Rc<dyn StorageBackend>,
     prefix: String,
 }
 
-impl KeyStorage {
-    pub fn new(backend: Rc<dyn StorageBackend>) -> KeyStorage {
-        KeyStorage { backend, prefix: String::new() }
+impl KeyValueStorage {
+    pub fn new(backend: Rc<dyn StorageBackend>) -> KeyValueStorage {
+        KeyValueStorage { backend, prefix: String::new() }
     }
 
     /// Returns a student's namespace. Student 0 has no key prefix, for compatibility with single-student
     /// releases.
-    pub fn of_student(&self, student: usize) -> KeyStorage {
+    pub fn for_student(&self, student: usize) -> KeyValueStorage {
         let prefix = if student == 0 { String::new() } else { format!("student.{student}.") };
-        KeyStorage { backend: Rc::clone(&self.backend), prefix }
+        KeyValueStorage { backend: Rc::clone(&self.backend), prefix }
     }
 
     pub fn get(&self, key: &str) -> Option<String> {

@@ -6,43 +6,49 @@ use wavetank::questions::reset_by;
 use wavetank::raft::RoleName;
 
 #[track_caller]
-fn says(run: &Run, question: Question, part: &str) {
-    let text = Asked::from(question).answer(run).text;
+fn says(run: &Run, question: RunQuestion, part: &str) {
+    let text = QuestionAtEvent::from(question).answer(run).text;
     assert!(text.contains(part), "{text}");
 }
 
 #[test]
 fn a_single_voter_has_one_vote() {
     let mut run = by_hand("S1:F1", &[]);
-    says(&run, Question::Server(AboutServer::WINS, s(1)), "with the vote of S1.");
+    says(&run, RunQuestion::Server(ServerQuestion::WINS, s(1)), "with the vote of S1.");
     stand(&mut run, 1);
-    says(&run, Question::Server(AboutServer::ELECTED, s(1)), "with the vote of S1. It needed 1 of 1 vote.");
+    says(
+        &run,
+        RunQuestion::Server(ServerQuestion::ELECTED, s(1)),
+        "with the vote of S1. It needed 1 of 1 vote.",
+    );
 }
 
 #[test]
 fn a_joint_configuration_needs_two_majorities() {
     let both = "2 of 3 new and 3 of 5 old voters";
     let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
-    let change = Change::Joint { voters: ServerSet::first(3), learners: ServerSet::EMPTY, manual: true };
+    let change =
+        ConfigChange::Joint { voters: ServerSet::first(3), learners: ServerSet::EMPTY, manual: true };
     act(&mut run, Action::Change { change, at: None });
     exchange(&mut run, 1, 2);
     exchange(&mut run, 1, 2);
     let mut stuck = run.clone();
     (3..=5).for_each(|server| act(&mut stuck, Action::Crash { server: s(server) }));
-    says(&stuck, Question::Progress, both);
+    says(&stuck, RunQuestion::Progress, both);
     stand(&mut run, 2);
-    says(&run, Question::Server(AboutServer::LEADS, s(2)), both);
-    says(&run, Question::Term(Term(2)), both);
+    says(&run, RunQuestion::Server(ServerQuestion::LEADS, s(2)), both);
+    says(&run, RunQuestion::Term(Term(2)), both);
     for voter in [3, 4] {
         deliver(&mut run, 2, voter);
         deliver(&mut run, voter, 2);
     }
-    says(&run, Question::Server(AboutServer::ELECTED, s(2)), both);
+    says(&run, RunQuestion::Server(ServerQuestion::ELECTED, s(2)), both);
 }
 
 #[test]
 fn several_leaders_are_called_harmless_only_where_they_are() {
-    let allowed = |run: Run| Asked::from(Question::Believes).answer(&run).text.contains("Raft allows");
+    let allowed =
+        |run: Run| QuestionAtEvent::from(RunQuestion::Believes).answer(&run).text.contains("Raft allows");
     let two = "S1:L1 / S2:L2 / S3:F2";
     let mut lying = by_hand(two, &[]);
     act(&mut lying, Action::SetDisk { server: s(3), lies: true, fsync: None });
@@ -58,7 +64,7 @@ fn several_leaders_are_called_harmless_only_where_they_are() {
 
 #[test]
 fn what_endangers_a_committed_entry_is_named() {
-    let (state, safe) = ("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", Question::Safe(slot(1)));
+    let (state, safe) = ("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", RunQuestion::Safe(slot(1)));
     let rule = format!("but the rule ‘{}’ is off", Rule::LogUpToDate.title());
     let lie = |server| Action::SetDisk { server: s(server), lies: true, fsync: None };
     let mut run = by_hand(state, &[Rule::LogUpToDate]);
@@ -73,15 +79,17 @@ fn what_endangers_a_committed_entry_is_named() {
 
 #[test]
 fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() {
-    let mut transferred = elected(Options::default());
+    let mut transferred = elected(SimOptions::default());
     let to = s(leader(&transferred) % 3 + 1);
     act(&mut transferred, Action::Transfer { to, at: None });
-    let pre_voted =
-        Run::new(&Setup { options: Options { pre_vote: true, ..Options::default() }, ..Setup::new(3, 1) });
+    let pre_voted = Run::new(&Setup {
+        options: SimOptions { pre_vote: true, ..SimOptions::default() },
+        ..Setup::new(3, 1)
+    });
     for mut run in [transferred, pre_voted.unwrap()] {
         let candidate = |run: &Run| {
             let mut servers = run.world().servers().iter();
-            servers.find(|server| server.brief().role == RoleName::Candidate).map(|server| server.node.id())
+            servers.find(|server| server.summary().role == RoleName::Candidate).map(|server| server.node.id())
         };
         until(&mut run, 1000, "a candidate", |run| candidate(run).is_some());
         let candidate = candidate(&run).unwrap();
@@ -92,10 +100,14 @@ fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() 
 
 #[test]
 fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
-    says(&by_hand("S1:L1 / S2:F1 / S3:F2", &[]), Question::Progress, "can count on a majority (S1 and S2)");
+    says(
+        &by_hand("S1:L1 / S2:F1 / S3:F2", &[]),
+        RunQuestion::Progress,
+        "can count on a majority (S1 and S2)",
+    );
     says(
         &by_hand("S1:L1 / S2:F2 / S3:F2", &[]),
-        Question::Progress,
+        RunQuestion::Progress,
         "Not at the moment. S1 still leads term 1, but S2 and S3",
     );
 }
@@ -103,16 +115,16 @@ fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
 #[test]
 fn an_outdated_leader_is_not_said_to_delete_an_entry_of_a_later_term() {
     let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
-    says(&run, Question::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
+    says(&run, RunQuestion::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
 }
 
 #[test]
 fn an_entry_that_a_crash_loses_is_not_put_down_to_a_rule() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     let id = s(leader(&run));
     act(&mut run, Action::Propose { server: id, op: Op::Get { key: "x".into() } });
     act(&mut run, Action::Crash { server: id });
-    let answer = Asked::from(Question::Erased(slot_of(id.number(), 1))).answer(&run);
+    let answer = QuestionAtEvent::from(RunQuestion::Erased(slot_of(id.number(), 1))).answer(&run);
     assert!(answer.text.starts_with(&format!("{id} crashes")), "{}", answer.text);
     assert_eq!(answer.rule, None);
 }
@@ -129,10 +141,10 @@ fn a_timer_that_a_refused_vote_reset_says_so() {
 
 #[test]
 fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     act(&mut run, Action::Boot { server: s(6) });
     run_for(&mut run, 1000);
-    let timed_out = Question::Server(AboutServer::TIMED_OUT, s(6));
+    let timed_out = RunQuestion::Server(ServerQuestion::TIMED_OUT, s(6));
     assert!(!about_server(&run, s(6)).contains(&timed_out));
     says(&run, timed_out, "S6 has not started an election in this run");
 }
@@ -141,7 +153,7 @@ fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
 fn a_candidate_whose_request_is_in_flight_is_not_said_never_to_have_asked() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
     stand(&mut run, 1);
-    let vote = Question::Vote { voter: s(2), candidate: s(1) };
+    let vote = RunQuestion::Vote { voter: s(2), candidate: s(1) };
     says(&run, vote, "S2 has not received a vote request from S1");
 }
 
@@ -152,11 +164,11 @@ fn entries_that_a_snapshot_discards_are_lost() {
     act(&mut run, Action::Mislead { leader: s(1), follower: s(3), next: Index(1) });
     exchange(&mut run, 1, 3);
     for index in [1, 3] {
-        let answer = Asked::from(Question::Erased(slot_of(3, index))).answer(&run);
+        let answer = QuestionAtEvent::from(RunQuestion::Erased(slot_of(3, index))).answer(&run);
         assert!(answer.text.contains("discards its whole log"), "{}", answer.text);
         assert_eq!(answer.rule, Some(Rule::SnapshotKeepsSuffix));
     }
-    says(&run, Question::Erased(slot_of(1, 1)), "has never lost");
+    says(&run, RunQuestion::Erased(slot_of(1, 1)), "has never lost");
 }
 
 #[test]
@@ -164,7 +176,7 @@ fn an_entry_that_is_deleted_and_written_again_is_not_said_to_conflict() {
     let mut run = by_hand("S1:L1 1 / S2:F1 1 / S3:F1 1", &[Rule::TruncateOnlyOnConflict]);
     act(&mut run, Action::Mislead { leader: s(1), follower: s(2), next: Index(1) });
     exchange(&mut run, 1, 2);
-    let answer = Asked::from(Question::Erased(slot_of(2, 1))).answer(&run);
+    let answer = QuestionAtEvent::from(RunQuestion::Erased(slot_of(2, 1))).answer(&run);
     assert!(answer.text.contains("without checking for a conflict"), "{}", answer.text);
     assert_eq!(answer.rule, Some(Rule::TruncateOnlyOnConflict));
 }
@@ -184,18 +196,18 @@ fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_on
     exchange(&mut run, 2, 1);
     assert_eq!(found(&run, "why is it not committed"), "Why is entry 2 not committed?");
     for slot in [slot(2), slot_of(1, 2)] {
-        says(&run, Question::Committed(slot), "will be deleted if S1 accepts a conflicting entry");
-        says(&run, Question::Committed(slot), "only if a server that has it is elected first");
+        says(&run, RunQuestion::Committed(slot), "will be deleted if S1 accepts a conflicting entry");
+        says(&run, RunQuestion::Committed(slot), "only if a server that has it is elected first");
     }
     let overtaken = "S1:F2 111 / S2:L2 12 c2 / S3:F2 12";
-    says(&by_hand(overtaken, &[]), Question::Committed(slot(3)), "never be committed, because entry 2,");
+    says(&by_hand(overtaken, &[]), RunQuestion::Committed(slot(3)), "never be committed, because entry 2,");
     let unsound = by_hand(overtaken, &[Rule::LogUpToDate]);
-    assert!(!Asked::from(Question::Committed(slot(3))).answer(&unsound).text.contains("never"));
+    assert!(!QuestionAtEvent::from(RunQuestion::Committed(slot(3))).answer(&unsound).text.contains("never"));
 }
 
 #[test]
 fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits() {
-    let mut run = elected(Options::default());
+    let mut run = elected(SimOptions::default());
     let old = s(leader(&run));
     let alone: ServerSet = [old].into_iter().collect();
     act(&mut run, Action::Partition { groups: vec![alone, ServerSet::first(5).minus(alone)] });
@@ -207,16 +219,16 @@ fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits()
         mode: None,
         client,
     };
-    assert_eq!(run.world().stand_in(new), None, "C1 is idle");
+    assert_eq!(run.world().spare_client(new), None, "C1 is idle");
     act(&mut run, submit(old, None));
-    assert_eq!(run.world().stand_in(old), None, "requests to one server keep their order");
-    let second = run.world().stand_in(new);
+    assert_eq!(run.world().spare_client(old), None, "requests to one server keep their order");
+    let second = run.world().spare_client(new);
     let sent = run.act(submit(new, second)).unwrap();
-    says(&run, Question::Event(sent), &format!("C2 sends ‘increment n’ to {new}"));
-    assert_eq!(run.world().stand_in(new), None, "C2 is busy too");
+    says(&run, RunQuestion::Event(sent), &format!("C2 sends ‘increment n’ to {new}"));
+    assert_eq!(run.world().spare_client(new), None, "C2 is busy too");
     run_for(&mut run, 200);
-    says(&run, Question::Client(ClientId::SECOND), "was carried out");
-    says(&run, Question::Client(ClientId::PERSON), &format!("waiting for a reply from {old}"));
+    says(&run, RunQuestion::Client(ClientId::SECOND), "was carried out");
+    says(&run, RunQuestion::Client(ClientId::PERSON), &format!("waiting for a reply from {old}"));
     assert!(run.act(submit(new, Some(ClientId(3)))).unwrap_err().to_string().contains("no client C3"));
     assert!(run.violations().is_empty());
     assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest());
@@ -226,7 +238,7 @@ fn a_second_client_reaches_the_other_side_of_a_partition_while_the_first_waits()
 fn an_entry_that_was_committed_without_a_rule_is_not_safe_once_the_rule_is_on_again() {
     let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1", &[Rule::CommitOnlyCurrentTerm]);
     act(&mut run, Action::SetRules { off: wavetank::raft::Rules::ALL_ON });
-    says(&run, Question::Safe(slot(1)), "were broken earlier in this run");
+    says(&run, RunQuestion::Safe(slot(1)), "were broken earlier in this run");
 }
 
 #[test]
@@ -269,7 +281,7 @@ fn the_entry_of_a_deposed_leader_is_said_to_have_too_few_copies() {
     let run = by_hand("S1:L1 1 / S2:F1 1 / S3:L2 / S4:F2 / S5:F2", &[]);
     says(
         &run,
-        Question::Committed(slot_of(1, 1)),
+        RunQuestion::Committed(slot_of(1, 1)),
         "only on S1 and S2, and committing it takes 3 of 5 voters.",
     );
 }

@@ -3,15 +3,15 @@
 use super::{check, error, lines};
 use crate::common::cluster;
 use serde_json::{Value, json};
-use wavetank::import::{Account, Intake, history, judge, seek, story, together};
-use wavetank::timeline::{Document, Recording, TEXT_MAX};
+use wavetank::import::{ClusterLog, StreamReader, find_goal, history, judge, key_events, merge_files};
+use wavetank::timeline::{Recording, RunDocument, TEXT_MAX};
 
 #[test]
 fn a_saved_run_that_cannot_be_opened_says_why() {
     let with = |field: &str, list: Vec<Value>| {
-        let mut document = json!(Document::of(cluster(1, 1).recording()));
+        let mut document = json!(RunDocument::of(cluster(1, 1).recording()));
         document["branches"][0][field] = list.into();
-        error(Document::from_text(&document.to_string()))
+        error(RunDocument::from_text(&document.to_string()))
     };
     let caption = |until: u64| json!({"until": until, "text": "A"});
     let huge = "x".repeat(TEXT_MAX + 1);
@@ -22,8 +22,8 @@ fn a_saved_run_that_cannot_be_opened_says_why() {
             with("marks", vec![json!({"events": 1, "digest": "0".repeat(16)}); 1001]),
             "more than 1,000 digests",
         ),
-        (error(Document::from_text("#w0.AAAA")), "version 0, which never existed"),
-        (error(Document::from_text(&huge)), "The file is 33,554,433 bytes long"),
+        (error(RunDocument::from_text("#w0.AAAA")), "version 0, which never existed"),
+        (error(RunDocument::from_text(&huge)), "The file is 33,554,433 bytes long"),
         (error(Recording::from_json(&huge)), "The recording is 33,554,433 bytes long"),
     ]);
 }
@@ -52,13 +52,13 @@ fn a_history_that_cannot_be_read_says_why() {
     check(cases.map(|(text, fragment)| (error(history::read(text)), fragment)));
 }
 
-fn account(text: &str) -> Account {
-    let mut intake = Intake::new("file");
+fn account(text: &str) -> ClusterLog {
+    let mut intake = StreamReader::new("file");
     intake.take(text.as_bytes()).unwrap();
-    together(vec![intake.finish().unwrap()]).remove(0)
+    merge_files(vec![intake.finish().unwrap()]).remove(0)
 }
 
-fn verdicts(account: &Account) -> String {
+fn verdicts(account: &ClusterLog) -> String {
     lines(judge(account).iter().map(|judgement| &judgement.sentence))
 }
 
@@ -77,9 +77,9 @@ fn rare_lines_of_an_etcd_log_are_understood() {
     let goal = "canWin(S1) or leaders >= 1".parse().unwrap();
     check([
         (verdicts(&log), "entry 4 (term 1), although its own log ended at entry 5 (term 2)"),
-        (lines(story(&log).iter().map(|line| &line.sentence)), "a1 starts to transfer leadership to b2"),
-        (seek(&log, &[], &goal).unwrap().sentence(&log).into(), "line 2. It may have held earlier"),
-        (error(seek(&crowd, &[], &goal)), "up to 9 servers"),
+        (lines(key_events(&log).iter().map(|line| &line.sentence)), "a1 starts to transfer leadership to b2"),
+        (find_goal(&log, &[], &goal).unwrap().sentence(&log).into(), "line 2. It may have held earlier"),
+        (error(find_goal(&crowd, &[], &goal)), "up to 9 servers"),
     ]);
 }
 
@@ -108,7 +108,7 @@ fn different_committed_entries_may_have_the_same_term() {
 
 #[test]
 fn a_record_that_never_ends_is_refused() {
-    let mut intake = Intake::new("file");
+    let mut intake = StreamReader::new("file");
     intake.take(b"<!doctype html><title>Porcupine</title>").unwrap();
     let mebibyte = vec![b' '; 1 << 20];
     let taken = (0..256).try_for_each(|_| intake.take(&mebibyte));
@@ -121,5 +121,8 @@ fn a_value_in_a_history_is_a_string_or_null_in_any_format() {
     use serde::de::value::{Error, MapDeserializer};
     // Unlike JSON, this format hands a number directly to the reader of an optional value.
     let fields = MapDeserializer::<_, Error>::new([("value", 5_u32)].into_iter());
-    check([(error(wavetank::check::history::Operation::deserialize(fields)), "expected a string or null")]);
+    check([(
+        error(wavetank::check::history::HistoryOperation::deserialize(fields)),
+        "expected a string or null",
+    )]);
 }

@@ -1,9 +1,9 @@
 //! Tests the messages for faulty lessons and generated questions.
 
 use super::{check, error, lines};
-use wavetank::learn::grade::Assignment;
+use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{TEXT_MAX, judge, parse, question, sorting};
-use wavetank::learn::record::{Progress, Work};
+use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
 
 /// A challenge whose body begins on line 11.
 fn lesson(body: &str) -> String {
@@ -43,7 +43,7 @@ fn a_search_cannot_begin_in_paper_mode() {
         &lesson("").replace("manual", "option maxEntries 1\noption writeBeforeSend on\noption paper on"),
     )
     .unwrap();
-    check([(error(lesson.quest()), "A search can't begin here: searches do not support")]);
+    check([(error(lesson.solution_search()), "A search can't begin here: searches do not support")]);
 }
 
 #[test]
@@ -76,7 +76,8 @@ fn a_run_with_too_many_events_is_not_graded() {
     let lesson = parse(&lesson("").replace("servers 3\nmanual", "servers 1\noption heartbeat 1ms")).unwrap();
     let mut run = lesson.opening(0).unwrap().recording();
     run.end.at_us = 300_000_000;
-    let works = vec![Work { step: 0, goals: vec![0], from: 0, run: run.into() }];
-    let grade = Assignment::new(lesson).unwrap().grade(&Progress { works, ..Progress::default() });
+    let works = vec![SubmittedSolution { step: 0, goals: vec![0], from: 0, run: run.into() }];
+    let grade =
+        AssignmentGrader::new(lesson).unwrap().grade(&LessonProgress { works, ..LessonProgress::default() });
     check([(format!("{:?}", grade.tasks), "more than 200,000 events, which is too many to replay")]);
 }

@@ -1,19 +1,23 @@
 //! Tests rare messages about runs and searches. Most cases are in `runs.txt`.
 
 use super::{check, error, lines};
-use crate::common::{cluster, on_way, put, s, state, submit, wait};
-use wavetank::console::{Line, Shell};
-use wavetank::explain::{Scene, difference, phrase, sentence};
-use wavetank::explore::{Ask, Gesture, Grain, Target, at_rest, goal_of, replay, shrink};
-use wavetank::export::{Form, tell};
+use crate::common::{cluster, in_flight_between, put, s, state, submit, wait};
+use wavetank::console::{ConsoleOutput, ConsoleShell};
+use wavetank::explain::{TraceContext, difference, phrase, sentence};
+use wavetank::explore::{
+    FuzzTarget, Granularity, RpcKind, SearchStep, bring_to_rest, goal_of, replay, shrink,
+};
+use wavetank::export::{ExportFormat, replay_into};
 use wavetank::js::reach::reach;
-use wavetank::layout::diagram::Diagram;
-use wavetank::learn::author::proposals;
-use wavetank::learn::lesson::Script;
-use wavetank::questions::{self, AboutServer, Asked, Fate, Meant, Question, arrival, find};
+use wavetank::layout::diagram::SpaceTimeDiagram;
+use wavetank::learn::authoring::proposals;
+use wavetank::learn::lesson::LessonScript;
+use wavetank::questions::{
+    self, QuestionAtEvent, RunQuestion, SearchMatch, ServerQuestion, WhatIfDelivery, arrival, find,
+};
 use wavetank::raft::Index;
 use wavetank::sim::{Action, ClientId, Event, EventId, Setup, World, notation};
-use wavetank::timeline::compare::Comparing;
+use wavetank::timeline::compare::RunComparer;
 use wavetank::timeline::{Recording, Run};
 
 fn read(path: &str) -> String {
@@ -28,33 +32,33 @@ fn open(start: &str) -> Run {
 fn play(run: &mut Run, commands: &str) -> String {
     let from = run.world().events();
     let commands: Vec<String> = commands.split(';').map(String::from).collect();
-    if let Err(flaw) = Script::read(&commands).and_then(|script| script.perform(run)) {
+    if let Err(flaw) = LessonScript::read(&commands).and_then(|script| script.perform(run)) {
         return flaw.to_string();
     }
     let new = run.events().iter().filter(|event| event.id.0 >= from);
-    lines(new.map(|event| sentence(event, Scene::of(run))))
+    lines(new.map(|event| sentence(event, TraceContext::of(run))))
 }
 
-fn answer(run: &Run, question: impl Into<Asked>) -> String {
-    let asked: Asked = question.into();
+fn answer(run: &Run, question: impl Into<QuestionAtEvent>) -> String {
+    let asked: QuestionAtEvent = question.into();
     let answer = asked.answer(run);
-    format!("{} {} {}", asked.label(run), answer.text, lines(answer.line.map(questions::Line::said)))
+    format!("{} {} {}", asked.label(run), answer.text, lines(answer.line.map(questions::Figure2Line::said)))
 }
 
-fn console(output: Vec<Line>) -> String {
+fn console(output: Vec<ConsoleOutput>) -> String {
     lines(output.into_iter().map(|line| match line {
-        Line::Text(text) | Line::Error(text) => text,
+        ConsoleOutput::Text(text) | ConsoleOutput::Error(text) => text,
         other => format!("{other:?}"),
     }))
 }
 
 fn export(run: &Run, name: &str) -> String {
-    let form = Form::ALL.into_iter().find(|form| form.file().0 == name).unwrap();
-    if let Some(objection) = form.objection(&run.recording()) {
+    let form = ExportFormat::ALL.into_iter().find(|form| form.file().0 == name).unwrap();
+    if let Some(objection) = form.unsupported_reason(&run.recording()) {
         return objection.into();
     }
     let mut out = Vec::new();
-    tell(&run.recording(), &mut *form.writer(&mut out, &drop)).unwrap();
+    replay_into(&run.recording(), &mut *form.writer(&mut out, &drop)).unwrap();
     String::from_utf8(out).unwrap()
 }
 
@@ -66,7 +70,8 @@ fn violations(run: &Run) -> String {
 }
 
 fn compare(start: &Run, run: &Run) -> String {
-    let comparison = Comparing::new([&start.recording(), &run.recording()]).unwrap().go_on(100_000).unwrap();
+    let comparison =
+        RunComparer::new([&start.recording(), &run.recording()]).unwrap().advance(100_000).unwrap();
     lines(comparison.differences.iter().map(|it| difference(it, ["A", "B"])))
 }
 
@@ -74,17 +79,18 @@ fn compare(start: &Run, run: &Run) -> String {
 fn story(paragraph: &str) -> Vec<(String, &str)> {
     let mut steps = paragraph.lines().filter(|line| !line.starts_with('#'));
     let Some(start) = steps.next().map(open) else { return Vec::new() };
-    let (mut run, mut shell, mut said, mut cases) = (start.clone(), Shell::new(), String::new(), Vec::new());
+    let (mut run, mut shell, mut said, mut cases) =
+        (start.clone(), ConsoleShell::new(), String::new(), Vec::new());
     for step in steps {
         match step.split_once(' ').unwrap_or((step, "")) {
             (">", fragment) => cases.push((said.clone(), fragment)),
             ("$", command) => said = console(shell.execute(command, &mut run)),
             ("?", words) => match find(&run, words, []).first() {
-                Some(Meant::Question(asked)) => said = answer(&run, *asked),
+                Some(SearchMatch::Question(asked)) => said = answer(&run, *asked),
                 _ => said = format!("no question matches “{words}”"),
             },
             (":replies", _) => said = console(shell.poll(&run)),
-            (":last", _) => said = answer(&run, Question::Event(run.events().back().unwrap().id)),
+            (":last", _) => said = answer(&run, RunQuestion::Event(run.events().back().unwrap().id)),
             (":actions", _) => said = lines(run.actions().iter().map(|it| phrase(&it.action))),
             (":goals", _) => said = lines(proposals(&start, &run).iter().map(|it| &it.text)),
             (":violations", _) => said = violations(&run),
@@ -107,13 +113,13 @@ fn questions_about_what_is_not_there_are_answered() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1");
     run.keep_events(1);
     play(&mut run, "manual; send S1 S2");
-    let message = on_way(&run, 1, 2)[0].0;
+    let message = in_flight_between(&run, 1, 2)[0].0;
     play(&mut run, "drop S1 S2");
     let cases = [
-        (Question::WhatIf(message, Fate::Late), "not in flight now"),
-        (Question::Event(EventId(0)), "no longer in memory"),
-        (Question::Client(ClientId(7)), "There is no client C7."),
-        (Question::Server(AboutServer::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
+        (RunQuestion::WhatIf(message, WhatIfDelivery::Late), "not in flight now"),
+        (RunQuestion::Event(EventId(0)), "no longer in memory"),
+        (RunQuestion::Client(ClientId(7)), "There is no client C7."),
+        (RunQuestion::Server(ServerQuestion::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
     ];
     check(cases.map(|(question, fragment)| (answer(&run, question), fragment)));
 }
@@ -122,7 +128,7 @@ fn questions_about_what_is_not_there_are_answered() {
 fn a_diagram_names_its_rows_and_messages() {
     let mut run = cluster(3, 1);
     play(&mut run, "cut S1 S2; timeout S1; wait 20ms");
-    let diagram = Diagram::new(run.events().iter().cloned().collect(), 3);
+    let diagram = SpaceTimeDiagram::new(run.events().iter().cloned().collect(), 3);
     check([(lines(diagram.rows()), "all"), (diagram.lines()[0].kind.name().into(), "RequestVote")]);
 }
 
@@ -150,27 +156,33 @@ fn an_impossible_leader_with_an_empty_log_is_explained() {
 
 #[test]
 fn the_steps_of_a_search_are_described() {
-    let (start, ask) = (at_rest(&state("S1:L1 11 / S2 1 / S3 1")).unwrap(), Ask::all(s(1), s(2)));
-    let sent = replay(start.clone(), Grain::Message, &[Gesture::Send(ask)], |_| {}).unwrap();
-    let message = on_way(&sent, 1, 2).remove(0).1;
-    let lose = Gesture::Drop(message.clone());
-    check([(error(replay(start, Grain::Message, std::slice::from_ref(&lose), |_| {})), "no such message")]);
+    let (start, ask) = (bring_to_rest(&state("S1:L1 11 / S2 1 / S3 1")).unwrap(), RpcKind::all(s(1), s(2)));
+    let sent = replay(start.clone(), Granularity::Message, &[SearchStep::Send(ask)], |_| {}).unwrap();
+    let message = in_flight_between(&sent, 1, 2).remove(0).1;
+    let lose = SearchStep::Drop(message.clone());
+    check([(
+        error(replay(start, Granularity::Message, std::slice::from_ref(&lose), |_| {})),
+        "no such message",
+    )]);
     let cases = [
-        (Gesture::Send(ask), "S1 sends S2 a request"),
+        (SearchStep::Send(ask), "S1 sends S2 a request"),
         (lose, "is lost"),
-        (Gesture::HoldRequest(ask), "S1 sends S2 a request, which is held in flight"),
-        (Gesture::Release(message), "held until now, arrives, and the reply comes back"),
-        (Gesture::Mislead(s(1), s(2), Index(1)), "S1's nextIndex for S2 is set to 1"),
-        (Gesture::Beat(s(1)), "S1 sends heartbeats"),
+        (SearchStep::HoldRequest(ask), "S1 sends S2 a request, which is held in flight"),
+        (SearchStep::Release(message), "held until now, arrives, and the reply comes back"),
+        (SearchStep::Mislead(s(1), s(2), Index(1)), "S1's nextIndex for S2 is set to 1"),
+        (SearchStep::Beat(s(1)), "S1 sends heartbeats"),
     ];
-    check(cases.map(|(gesture, fragment)| (gesture.said().into(), fragment)));
+    check(cases.map(|(gesture, fragment)| (gesture.describe().into(), fragment)));
 }
 
 #[test]
 fn shrinking_can_be_cancelled_before_it_finds_anything() {
     let mut run = cluster(5, 1);
     wait(&mut run, 40_000);
-    check([(error(shrink(&run.recording(), &Target::Any, 1, |_, _| false)), "cancelled before it found")]);
+    check([(
+        error(shrink(&run.recording(), &FuzzTarget::Any, 1, |_, _| false)),
+        "cancelled before it found",
+    )]);
 }
 
 #[test]
@@ -193,8 +205,8 @@ fn an_event_without_details_still_has_a_sentence() {
     play(&mut run, "manual; timeout S1");
     let mut event = Event::clone(run.events().back().unwrap());
     event.change = None;
-    let told = sentence(&event, Scene::of(&run)).to_string();
-    let message = on_way(&run, 1, 2)[0].0;
+    let told = sentence(&event, TraceContext::of(&run)).to_string();
+    let message = in_flight_between(&run, 1, 2)[0].0;
     run.keep_events(0);
     check([told, error(arrival(&run, message))].map(|text| (text, "no details are known")));
 }

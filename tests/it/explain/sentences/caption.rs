@@ -1,22 +1,23 @@
 //! Tests captions and key events: ongoing problems outrank events, the main point comes first, and an
 //! election is one item.
 
-use super::stories::{THREE, act, change, later, set};
+use super::extensions::{THREE, act, change, later, set};
 use super::{by_hand, deliver, put, s, settle, stand};
 use std::collections::BTreeSet;
 use wavetank::explain::{
-    Headline, Scene, election_of, fold_elections, headline, is_repeated_refusal, matters, sentence, situation,
+    LatestHeadline, TraceContext, election_of, fold_elections, headline, is_key_event, is_repeated_refusal,
+    sentence, situation,
 };
 use wavetank::kv::Op;
-use wavetank::questions::{Question, Slot, Status};
-use wavetank::raft::{Change, Index, Rule, Rules, ServerId, Timer, TimerRange};
+use wavetank::questions::{LogEntryRef, RunHeadline, RunQuestion};
+use wavetank::raft::{ConfigChange, Index, Rule, Rules, ServerId, Timer, TimerRange};
 use wavetank::sim::{Action, EventId, Setup};
-use wavetank::timeline::{Run, Start};
+use wavetank::timeline::{Run, StartState};
 
-fn status(run: &Run) -> Option<Status> {
+fn status(run: &Run) -> Option<RunHeadline> {
     match (situation(run.world()), headline(run, EventId(0))) {
-        (Some(situation), _) => Some(Status::of_situation(run, situation)),
-        (_, Headline::Found(said)) => Some(Status::of_event(run, &said)),
+        (Some(situation), _) => Some(RunHeadline::of_situation(run, situation)),
+        (_, LatestHeadline::Found(said)) => Some(RunHeadline::of_event(run, &said)),
         _ => None,
     }
 }
@@ -29,10 +30,10 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
 
 /// Returns the groups of key events, each with its size.
 fn story(run: &Run) -> Vec<(String, usize)> {
-    let scene = Scene::of(run);
+    let scene = TraceContext::of(run);
     let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
     let told: Vec<_> =
-        events.map(|event| (event, sentence(event, scene))).filter(|(_, said)| matters(said)).collect();
+        events.map(|event| (event, sentence(event, scene))).filter(|(_, said)| is_key_event(said)).collect();
     let lines: Vec<_> = told.iter().map(|(event, said)| (said, election_of(event, said))).collect();
     let items = fold_elections(&lines).into_iter();
     items
@@ -42,7 +43,7 @@ fn story(run: &Run) -> Vec<(String, usize)> {
 
 /// Five servers, of which S1 leads term 1.
 fn led() -> Run {
-    let state = Start::State("S1:L1 / S2:F1 / S3:F1 / S4:F1 / S5:F1".into());
+    let state = StartState::State("S1:L1 / S2:F1 / S3:F1 / S4:F1 / S5:F1".into());
     let mut run = Run::from_start(&Setup::new(5, 7), state).unwrap();
     later(&mut run, 100);
     run
@@ -78,11 +79,11 @@ fn too_few_running_servers_are_the_news_unless_a_rule_is_off() {
 
 #[test]
 fn joint_consensus_needs_both_majorities_running() {
-    let mut run = Run::from_start(&Setup::new(3, 7), Start::State(THREE.into())).unwrap();
+    let mut run = Run::from_start(&Setup::new(3, 7), StartState::State(THREE.into())).unwrap();
     propose(&mut run, s(1), "x", "1");
     act(&mut run, Action::Boot { server: s(4) });
     act(&mut run, Action::Boot { server: s(5) });
-    change(&mut run, Change::Joint { voters: set(&[1, 4, 5]), learners: set(&[]), manual: true });
+    change(&mut run, ConfigChange::Joint { voters: set(&[1, 4, 5]), learners: set(&[]), manual: true });
     later(&mut run, 500);
     act(&mut run, Action::Crash { server: s(4) });
     act(&mut run, Action::Crash { server: s(5) });
@@ -111,7 +112,7 @@ fn a_leader_in_a_minority_is_followed_from_the_partition_to_the_loss_of_its_entr
     let detail = format!("It does not yet know that {new} leads term {term}");
     assert_says(&run, "S1 cannot commit x = 7: it reaches only 2 of 5 servers", &detail);
     let why = status(&run).unwrap().why(&run).question;
-    assert_eq!(why, Question::Committed(Slot { index: Index(1), log: Some(s(1)) }));
+    assert_eq!(why, RunQuestion::Committed(LogEntryRef { index: Index(1), log: Some(s(1)) }));
 
     propose(&mut run, new, "y", "4");
     act(&mut run, Action::Heal);
@@ -139,8 +140,8 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
     act(&mut run, Action::Mislead { leader: s(5), follower: s(4), next: Index(2) });
     act(&mut run, Action::Send { from: s(5), to: s(4), empty: false });
     deliver(&mut run, 5, 4);
-    let Headline::Found(said) = headline(&run, EventId(0)) else { panic!("the loss is news") };
-    let lost = Status::of_event(&run, &said);
+    let LatestHeadline::Found(said) = headline(&run, EventId(0)) else { panic!("the loss is news") };
+    let lost = RunHeadline::of_event(&run, &said);
     assert_eq!(lost.text, "S4 discards entry 2 to match S5's log");
     assert!(run.violations().is_empty() && !lost.detail.contains("never"), "{lost:?}");
 }
@@ -167,7 +168,7 @@ fn a_violation_names_its_property_first() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[Rule::QuorumOfAll]);
     stand(&mut run, 1);
     stand(&mut run, 2);
-    let violated = Status::of_violation(&run.violations()[0]);
+    let violated = RunHeadline::of_violation(&run.violations()[0]);
     assert_eq!(violated.text, "Election Safety is violated");
     assert!(violated.detail.starts_with("Term 2 has two leaders"), "{violated:?}");
 }

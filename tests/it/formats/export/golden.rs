@@ -5,15 +5,15 @@
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use wavetank::export::history::History;
-use wavetank::export::shiviz::Shiviz;
-use wavetank::export::tell;
-use wavetank::export::trace::Trace;
-use wavetank::export::{Telling, in_words};
+use wavetank::export::history::HistoryExporter;
+use wavetank::export::replay_into;
+use wavetank::export::shiviz::ShivizExporter;
+use wavetank::export::trace::TraceExporter;
+use wavetank::export::{TextExporter, describe_event};
 use wavetank::kv::Op;
 use wavetank::raft::ServerId;
 use wavetank::sim::{Action, Setup};
-use wavetank::timeline::{BranchData, Caption, DigestMark, Document, Opening, Recording, Run};
+use wavetank::timeline::{BranchData, Caption, DigestMark, InitialPlayback, Recording, Run, RunDocument};
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/formats.md");
 const SHAPE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/trace_shape.txt");
@@ -42,7 +42,7 @@ fn example() -> Recording {
 }
 
 /// Two branches: in one S1 crashes, in the other it does not.
-fn example_document() -> Document {
+fn example_document() -> RunDocument {
     let mut run = Run::new(&Setup::new(3, 4)).unwrap();
     run.run_until(350_000);
     let fork = run.world().events();
@@ -51,7 +51,7 @@ fn example_document() -> Document {
     run.act(Action::Crash { server: ServerId::first(1).next().unwrap() }).unwrap();
     run.run_until(400_000);
     let mark = |run: &Run| vec![DigestMark { events: run.world().events(), digest: run.digest() }];
-    let mut document = Document::of(calm.recording());
+    let mut document = RunDocument::of(calm.recording());
     document.name = "A crash, and none".into();
     document.branches[0].name = "Main".into();
     document.branches[0].marks = mark(&calm);
@@ -64,7 +64,7 @@ fn example_document() -> Document {
         captions: vec![Caption { until: fork, text: "Nothing happens yet.".into() }],
     });
     document.current = 1;
-    document.open = Opening { events: Some(fork), playing: false };
+    document.open = InitialPlayback { events: Some(fork), playing: false };
     document
 }
 
@@ -89,7 +89,7 @@ fn fold_json(pretty: &str, depth: usize) -> String {
 fn examples() -> BTreeMap<&'static str, String> {
     let recording = example();
     let mut trace = Vec::new();
-    tell(&recording, &mut Trace::new(&mut trace)).unwrap();
+    replay_into(&recording, &mut TraceExporter::new(&mut trace)).unwrap();
     let trace = String::from_utf8(trace).unwrap();
     let first = |like: &dyn Fn(&Value) -> bool| {
         let found = trace.lines().find(|line| like(&serde_json::from_str(line).unwrap()));
@@ -98,16 +98,20 @@ fn examples() -> BTreeMap<&'static str, String> {
     let message = |line: &Value, kind: &str| line["message"]["type"] == kind;
     let entries = |line: &Value| line["message"]["entries"].as_array().map_or(0, Vec::len);
     let mut history = Vec::new();
-    tell(&recording, &mut History::new(&mut history)).unwrap();
+    replay_into(&recording, &mut HistoryExporter::new(&mut history)).unwrap();
     let mut shiviz = Vec::new();
-    tell(&recording, &mut Shiviz::new(&mut shiviz, |moment| in_words(moment).to_string())).unwrap();
+    replay_into(
+        &recording,
+        &mut ShivizExporter::new(&mut shiviz, |moment| describe_event(moment).to_string()),
+    )
+    .unwrap();
     let shiviz = String::from_utf8(shiviz).unwrap();
     let beginning = |text: &str, lines| {
         let lines: Vec<&str> = text.lines().take(lines).collect();
         format!("{}\n", lines.join("\n"))
     };
     let mut words = Vec::new();
-    tell(&recording, &mut Telling::new(&mut words, |_| true)).unwrap();
+    replay_into(&recording, &mut TextExporter::new(&mut words, |_| true)).unwrap();
     let words = String::from_utf8(words).unwrap();
     BTreeMap::from([
         ("recording", fold_json(&recording.to_json(), 2)),
@@ -185,9 +189,9 @@ fn shapes() -> BTreeSet<String> {
     let mut shapes = BTreeSet::new();
     let mut seen = BTreeSet::new();
     // Use all seeds, since a subset would lack the rare fields.
-    for recording in &super::record_storms(|all| all) {
+    for recording in &super::record_fault_runs(|all| all) {
         let mut trace = Vec::new();
-        tell(recording, &mut Trace::new(&mut trace)).unwrap();
+        replay_into(recording, &mut TraceExporter::new(&mut trace)).unwrap();
         for text in String::from_utf8(trace).unwrap().lines() {
             // Most lines differ from an earlier one only in their numbers, and so have its shape.
             if !seen.insert(zero_numbers(text)) {

@@ -3,18 +3,18 @@
 use super::recordings;
 use crate::common::{least, seeds};
 use wavetank::check::Property;
-use wavetank::check::history::{Answer, History as Operations};
-use wavetank::check::linearizability::{STEPS, Verdict, check};
-use wavetank::explore::Plan;
-use wavetank::export::{history::History, tell};
+use wavetank::check::history::{ClientHistory as Operations, OperationResult};
+use wavetank::check::linearizability::{LinearizabilityVerdict, STEPS, check};
+use wavetank::explore::FaultPlan;
+use wavetank::export::{history::HistoryExporter, replay_into};
 use wavetank::kv::Op;
 use wavetank::raft::{ReadMode, Rule, Rules};
-use wavetank::sim::{Action, Options, Outcome, What};
+use wavetank::sim::{Action, EventKind, RequestOutcome, SimOptions};
 use wavetank::timeline::{Recording, Run};
 
 fn history_of(recording: &Recording) -> Operations {
     let mut text = Vec::new();
-    tell(recording, &mut History::new(&mut text)).unwrap();
+    replay_into(recording, &mut HistoryExporter::new(&mut text)).unwrap();
     let text = String::from_utf8(text).unwrap();
     assert!(text.ends_with("]\n"));
     Operations::parse(&text).unwrap()
@@ -32,7 +32,7 @@ fn every_operation_of_a_client_is_in_the_history_once() {
         let done: Vec<_> = finished
             .iter()
             .filter_map(|finished| match &finished.outcome {
-                Outcome::Done(output) => {
+                RequestOutcome::Done(output) => {
                     Some((u32::from(finished.client.0), finished.returned_us, output.clone()))
                 }
                 _ => None,
@@ -48,16 +48,16 @@ fn every_operation_of_a_client_is_in_the_history_once() {
         for (written, done) in written.iter().zip(&done) {
             // The exported time may be a few µs later, if another event had the same time.
             assert!((done.1..done.1 + 10).contains(&written.1), "{written:?} {done:?}");
-            assert_eq!((written.0, &written.2), (done.0, &Answer::Output(done.2.clone())));
+            assert_eq!((written.0, &written.2), (done.0, &OperationResult::Output(done.2.clone())));
         }
         let open =
             history.0.iter().filter(|operation| operation.done.is_none() && operation.client > 0).count();
-        let gave_up = finished.iter().filter(|finished| finished.outcome == Outcome::Unknown).count();
+        let gave_up = finished.iter().filter(|finished| finished.outcome == RequestOutcome::Unknown).count();
         let calls = run.world().clients().iter().filter_map(|client| client.call.as_ref());
         let waiting = calls.filter(|call| about_a_key(&call.op)).count();
         assert_eq!(open, gave_up + waiting);
         let proposed = run.events().iter().filter(|event| {
-            matches!(&event.what, What::Acted { action: Action::Propose { op, .. }, refused: None } if about_a_key(op))
+            matches!(&event.what, EventKind::Acted { action: Action::Propose { op, .. }, refused: None } if about_a_key(op))
         });
         let mine = history.0.iter().filter(|operation| operation.client == 0).count();
         assert!(mine >= proposed.count(), "what was asked again is nobody's as well");
@@ -71,11 +71,11 @@ fn every_operation_of_a_client_is_in_the_history_once() {
 
 /// Records a run with random faults in which two clients use the same keys.
 fn contended(seed: u64, off: &[Rule], sessions: bool) -> Recording {
-    let adjust = |options: &mut Options| {
+    let adjust = |options: &mut SimOptions| {
         options.sessions = sessions;
         options.workload_every_us = 50_000;
     };
-    let (setup, actions) = Plan::Figure2.draw(seed, 3, 15_000_000, Rules::without(off), adjust);
+    let (setup, actions) = FaultPlan::Figure2.sample(seed, 3, 15_000_000, Rules::without(off), adjust);
     let mut run = Run::new(&setup).unwrap();
     for (at_us, action) in actions {
         run.run_until(at_us);
@@ -96,10 +96,10 @@ fn a_judge_of_histories_tells_good_runs_from_bad_ones_by_what_is_written() {
         verdicts.collect::<Vec<_>>()
     };
     let good = judge(&[]);
-    assert!(good.iter().all(|(_, verdict)| *verdict == Verdict::Yes), "{good:?}");
+    assert!(good.iter().all(|(_, verdict)| *verdict == LinearizabilityVerdict::Yes), "{good:?}");
     let judged: usize = good.iter().map(|(operations, _)| operations).sum();
     let bad = judge(&[Rule::CommitAfterQuorum]);
-    let found = bad.iter().filter(|(_, verdict)| matches!(verdict, Verdict::No(_))).count();
+    let found = bad.iter().filter(|(_, verdict)| matches!(verdict, LinearizabilityVerdict::No(_))).count();
     println!("{judged} operations of good runs; {found} of {} bad runs are seen", bad.len());
     assert!(judged > 1000 && found > 0, "{judged} {found}");
 }
@@ -120,10 +120,10 @@ fn what_is_written_is_judged_as_the_run_was() {
                 run.violations().iter().any(|violation| violation.property == Property::Linearizability);
             let verdict = check(&history_of(&recording), 300_000);
             let offline = match &verdict {
-                Verdict::Yes => false,
-                Verdict::No(_) => true,
+                LinearizabilityVerdict::Yes => false,
+                LinearizabilityVerdict::No(_) => true,
                 // Without sessions, many commands may have taken effect twice, in any order.
-                Verdict::Undecided => {
+                LinearizabilityVerdict::Undecided => {
                     undecided += 1;
                     continue;
                 }

@@ -6,16 +6,16 @@ use crate::common::least;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io;
-use wavetank::export::{Listener, Moment};
+use wavetank::export::{ReplayListener, ReplayedEvent};
 use wavetank::raft::ServerId;
 use wavetank::sim::World;
 use wavetank::timeline::Recording;
 
 /// The states of all servers after each event, as the world has them.
 #[derive(Default)]
-struct Truth(Vec<BTreeMap<String, Value>>);
+struct ActualServerStates(Vec<BTreeMap<String, Value>>);
 
-impl Truth {
+impl ActualServerStates {
     fn note(&mut self, world: &World) {
         self.0
             .push(world.servers().iter().map(|server| (server.node.id().to_string(), of(server))).collect());
@@ -38,7 +38,7 @@ fn of(server: &wavetank::sim::Server) -> Value {
     })
 }
 
-impl Listener for Truth {
+impl ReplayListener for ActualServerStates {
     fn remembers(&self) -> usize {
         0
     }
@@ -48,7 +48,7 @@ impl Listener for Truth {
         Ok(())
     }
 
-    fn hear(&mut self, moment: Moment) -> io::Result<()> {
+    fn hear(&mut self, moment: ReplayedEvent) -> io::Result<()> {
         self.note(moment.world);
         Ok(())
     }
@@ -78,7 +78,7 @@ fn plain(state: &Value) -> Value {
 #[test]
 fn after_each_event_the_trace_knows_the_state_of_every_server() {
     for recording in recordings() {
-        let (lines, truth, _) = trace_of(recording, Truth::default());
+        let (lines, truth, _) = trace_of(recording, ActualServerStates::default());
         let mut known: BTreeMap<String, Value> = lines[0]["servers"]
             .as_object()
             .unwrap()
@@ -100,7 +100,7 @@ fn after_each_event_the_trace_knows_the_state_of_every_server() {
 
 /// The persistent state of Figure 2.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Disk {
+struct RebuiltDisk {
     term: u64,
     voted_for: Value,
     /// The index before the first entry.
@@ -108,9 +108,9 @@ struct Disk {
     terms: Vec<u64>,
 }
 
-impl Disk {
-    fn of(state: &Value) -> Disk {
-        Disk {
+impl RebuiltDisk {
+    fn of(state: &Value) -> RebuiltDisk {
+        RebuiltDisk {
             term: state["term"].as_u64().unwrap(),
             voted_for: state["votedFor"].clone(),
             base: state["log"]["first"].as_u64().unwrap() - 1,
@@ -142,16 +142,16 @@ impl Disk {
 }
 
 /// A server rebuilt from the trace: its memory, its disk and its pending writes.
-struct Rebuilt {
-    memory: Disk,
-    disk: Disk,
+struct RebuiltServer {
+    memory: RebuiltDisk,
+    disk: RebuiltDisk,
     queue: Vec<Value>,
 }
 
-impl Rebuilt {
-    fn new(state: &Value) -> Rebuilt {
-        let disk = Disk::of(state);
-        Rebuilt { memory: disk.clone(), disk, queue: Vec::new() }
+impl RebuiltServer {
+    fn new(state: &Value) -> RebuiltServer {
+        let disk = RebuiltDisk::of(state);
+        RebuiltServer { memory: disk.clone(), disk, queue: Vec::new() }
     }
 
     fn follow(&mut self, line: &Value) {
@@ -172,7 +172,7 @@ impl Rebuilt {
         if action.is_some_and(|action| action.get("tear").is_some() || action.get("wipe").is_some()) {
             // A torn write or a wiped disk can't be predicted, so take the result from the trace.
             self.queue.clear();
-            self.disk = Disk::of(&line["state"]);
+            self.disk = RebuiltDisk::of(&line["state"]);
             self.memory = self.disk.clone();
         }
         for write in line["wrote"].as_array().unwrap() {
@@ -190,17 +190,17 @@ impl Rebuilt {
 fn each_server_can_be_rebuilt_from_what_it_wrote() {
     let (mut crashes, mut lost, mut compacted) = (0, 0, 0);
     for recording in recordings() {
-        let (lines, ..) = trace_of(recording, super::nobody());
+        let (lines, ..) = trace_of(recording, super::no_listener());
         let servers = lines[0]["servers"].as_object().unwrap();
-        let mut rebuilt: BTreeMap<String, Rebuilt> =
-            servers.iter().map(|(id, state)| (id.clone(), Rebuilt::new(state))).collect();
+        let mut rebuilt: BTreeMap<String, RebuiltServer> =
+            servers.iter().map(|(id, state)| (id.clone(), RebuiltServer::new(state))).collect();
         for line in &lines[1..] {
             // Add the servers that this event creates.
             for (id, state) in line["others"].as_object().into_iter().flatten() {
-                rebuilt.entry(id.clone()).or_insert_with(|| Rebuilt::new(state));
+                rebuilt.entry(id.clone()).or_insert_with(|| RebuiltServer::new(state));
             }
             let Some(id) = line["server"].as_str() else { continue };
-            let server = rebuilt.entry(id.into()).or_insert_with(|| Rebuilt::new(&line["state"]));
+            let server = rebuilt.entry(id.into()).or_insert_with(|| RebuiltServer::new(&line["state"]));
             let before = server.queue.len();
             server.follow(line);
             let action = &line["action"];
@@ -209,7 +209,7 @@ fn each_server_can_be_rebuilt_from_what_it_wrote() {
                 lost += before;
             }
             compacted += u64::from(server.memory.base > 0);
-            assert_eq!(server.memory, Disk::of(&line["state"]), "after {line}");
+            assert_eq!(server.memory, RebuiltDisk::of(&line["state"]), "after {line}");
         }
     }
     println!("{crashes} crashes, {lost} writes lost, {compacted} events after a snapshot");
@@ -223,7 +223,7 @@ fn each_server_can_be_rebuilt_from_what_it_wrote() {
 fn what_arrives_has_been_sent_and_says_what_it_said_then() {
     let (mut arrived, mut copies) = (0, 0);
     for recording in recordings() {
-        let (lines, ..) = trace_of(recording, super::nobody());
+        let (lines, ..) = trace_of(recording, super::no_listener());
         let mut sent: BTreeMap<String, Value> = BTreeMap::new();
         for line in &lines {
             // This order also holds for a message that is sent and received at the same instant.

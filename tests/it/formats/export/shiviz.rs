@@ -3,21 +3,21 @@
 use super::{recordings, storms};
 use crate::common::least;
 use std::collections::BTreeMap;
-use wavetank::export::{shiviz::Shiviz, tell};
-use wavetank::sim::{Action, Endpoint, Event, PacketName, What};
+use wavetank::export::{replay_into, shiviz::ShivizExporter};
+use wavetank::sim::{Action, Endpoint, Event, EventKind, PacketName};
 use wavetank::timeline::{Recording, Run};
 
-type Clock = BTreeMap<String, u64>;
+type ParsedVectorClock = BTreeMap<String, u64>;
 
 /// One event of the log.
-struct Entry {
+struct ShivizLogEvent {
     host: String,
-    clock: Clock,
+    clock: ParsedVectorClock,
     words: String,
 }
 
 /// Parses a ShiViz log, in which each `host clock` line is followed by the event's text.
-fn read(text: &str) -> Vec<Entry> {
+fn read(text: &str) -> Vec<ShivizLogEvent> {
     let mut lines = text.lines();
     assert_eq!(lines.next(), Some(r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"));
     assert_eq!(lines.next(), Some(""), "there is one execution, so nothing parts several");
@@ -26,15 +26,16 @@ fn read(text: &str) -> Vec<Entry> {
         let (host, clock) = line.split_once(' ').expect("a host and its clock");
         let clock = serde_json::from_str(clock).expect("a clock is JSON");
         let words = lines.next().expect("words follow");
-        entries.push(Entry { host: host.into(), clock, words: words.into() });
+        entries.push(ShivizLogEvent { host: host.into(), clock, words: words.into() });
     }
     entries
 }
 
 /// Exports and parses a log in which each event's text is its ID.
-fn log_of(recording: &Recording) -> Vec<Entry> {
+fn log_of(recording: &Recording) -> Vec<ShivizLogEvent> {
     let mut text = Vec::new();
-    tell(recording, &mut Shiviz::new(&mut text, |moment| moment.event.id.0.to_string())).unwrap();
+    replay_into(recording, &mut ShivizExporter::new(&mut text, |moment| moment.event.id.0.to_string()))
+        .unwrap();
     read(&String::from_utf8(text).unwrap())
 }
 
@@ -42,10 +43,10 @@ fn log_of(recording: &Recording) -> Vec<Entry> {
 fn each_host_counts_its_events_from_one_and_knows_nothing_of_the_future() {
     let mut events = 0;
     for recording in recordings() {
-        let mut latest: BTreeMap<String, Clock> = BTreeMap::new();
+        let mut latest: BTreeMap<String, ParsedVectorClock> = BTreeMap::new();
         let entries = log_of(recording);
         events += entries.len();
-        for Entry { host, clock, .. } in entries {
+        for ShivizLogEvent { host, clock, .. } in entries {
             let before = latest.get(&host).and_then(|clock| clock.get(&host)).copied().unwrap_or(0);
             assert_eq!(clock[&host], before + 1, "{host} counts one by one, through crashes too");
             for (other, count) in clock.iter().filter(|(other, _)| **other != host) {
@@ -64,9 +65,9 @@ fn each_host_counts_its_events_from_one_and_knows_nothing_of_the_future() {
 /// Returns an event's host, determined independently of the exporter.
 fn host(event: &Event) -> Option<String> {
     match &event.what {
-        What::Delivered { message, .. } => Some(message.to.to_string()),
-        What::Woke { client, .. } | What::Ticked { client } => Some(client.to_string()),
-        What::Acted { action: Action::Submit { .. }, .. } => Some("C1".into()),
+        EventKind::Delivered { message, .. } => Some(message.to.to_string()),
+        EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(client.to_string()),
+        EventKind::Acted { action: Action::Submit { .. }, .. } => Some("C1".into()),
         _ => event.server.map(|id| id.to_string()),
     }
 }
@@ -81,7 +82,7 @@ fn happened_before(run: &Run) -> BTreeMap<u64, Vec<bool>> {
     for event in events {
         let Some(host) = host(event) else { continue };
         let mut parents: Vec<u64> = last.insert(host, event.id.0).into_iter().collect();
-        if let What::Delivered { message, .. } = &event.what {
+        if let EventKind::Delivered { message, .. } = &event.what {
             parents.extend(sent.get(&key(message)));
         }
         let mut mine = vec![false; run.events().len()];
@@ -101,7 +102,7 @@ fn happened_before(run: &Run) -> BTreeMap<u64, Vec<bool>> {
 fn one_clock_is_below_another_exactly_when_one_event_happened_before_the_other() {
     let (mut ordered, mut concurrent) = (0, 0);
     for seed in [1, 2, 5] {
-        let recording = super::cut(storms::storm_of_all(seed).recording(), 1_000_000);
+        let recording = super::cut(storms::extended_fault_run(seed).recording(), 1_000_000);
         let run = Run::replay(&recording).unwrap();
         let before = happened_before(&run);
         let entries = log_of(&recording);
@@ -122,9 +123,9 @@ fn one_clock_is_below_another_exactly_when_one_event_happened_before_the_other()
 
 #[test]
 fn words_stand_on_one_line() {
-    let recording = storms::storm(1).recording();
+    let recording = storms::fault_run(1).recording();
     let mut text = Vec::new();
-    tell(&recording, &mut Shiviz::new(&mut text, |_| "x ← \"a\nb\r\u{0}\"".into())).unwrap();
+    replay_into(&recording, &mut ShivizExporter::new(&mut text, |_| "x ← \"a\nb\r\u{0}\"".into())).unwrap();
     let entries = read(&String::from_utf8(text).unwrap());
     assert!(entries.iter().all(|entry| entry.words == "x ← \"a b  \""));
     assert!(entries.iter().any(|entry| entry.host == "C1"));

@@ -10,7 +10,7 @@ fn term_and_vote_are_written_together() {
     falls(Rule::TermAndVoteTogether, THREE, |run| {
         time_out(run, 1);
         // S2 votes for S1. The reply leaves after the first write, and S2 crashes before the second.
-        let (message, _) = on_way(run, 1, 2)[0];
+        let (message, _) = in_flight_between(run, 1, 2)[0];
         act(run, Action::Deliver { message });
         run.step();
         crash(run, 2);
@@ -28,7 +28,7 @@ fn a_torn_entry_is_no_entry() {
         propose(run, 1, "a command of some length");
         settle(run);
         // The power fails while S2 writes the entry.
-        let (message, _) = on_way(run, 1, 2)[0];
+        let (message, _) = in_flight_between(run, 1, 2)[0];
         act(run, Action::Deliver { message });
         act(run, Action::Tear { server: s(2) });
         restart(run, 2);

@@ -59,10 +59,10 @@ fn a_vote_for_a_leader_that_was_heard_is_kept() {
     falls_as(Rule::VoteKeptWithinTerm, Some("heard"), by_hand(Setup::new(5, 1), THREE), |run| {
         time_out(run, 1);
         time_out(run, 3);
-        ask_by_hand(run, 1, 2);
+        deliver_round_trip(run, 1, 2);
         deliver(run, 1, 2);
         drop_all(run, |message| message.from != s(3));
-        ask_by_hand(run, 3, 2);
+        deliver_round_trip(run, 3, 2);
     });
 }
 
@@ -73,11 +73,11 @@ fn a_vote_that_arrives_twice_counts_once() {
         time_out(run, 1);
         time_out(run, 5);
         deliver(run, 1, 2);
-        let (message, _) = on_way(run, 2, 1)[0];
+        let (message, _) = in_flight_between(run, 2, 1)[0];
         act(run, Action::Duplicate { message });
         deliver(run, 2, 1);
-        ask_by_hand(run, 5, 3);
-        ask_by_hand(run, 5, 4);
+        deliver_round_trip(run, 5, 3);
+        deliver_round_trip(run, 5, 4);
     });
 }
 
@@ -168,9 +168,9 @@ fn a_reply_leaves_after_the_write_that_it_promises() {
         propose(run, 1, "a");
         settle(run);
         // S2 answers, and crashes before its disk is done.
-        let (message, _) = on_way(run, 1, 2)[0];
+        let (message, _) = in_flight_between(run, 1, 2)[0];
         act(run, Action::Deliver { message });
-        for (message, _) in on_way(run, 2, 1) {
+        for (message, _) in in_flight_between(run, 2, 1) {
             act(run, Action::Deliver { message });
         }
         crash(run, 2);
@@ -191,11 +191,11 @@ fn so_does_the_reply_to_a_heartbeat() {
         settle(run);
         act(run, Action::Send { from: s(1), to: s(2), empty: false });
         // S2 answers both, and crashes before its disk is done. The first answer is lost.
-        for (message, _) in on_way(run, 1, 2) {
+        for (message, _) in in_flight_between(run, 1, 2) {
             drop_all(run, |message| message.from == s(2));
             act(run, Action::Deliver { message });
         }
-        for (message, _) in on_way(run, 2, 1) {
+        for (message, _) in in_flight_between(run, 2, 1) {
             act(run, Action::Deliver { message });
         }
         assert_eq!(commit(run, 1), 2);
@@ -212,11 +212,11 @@ fn a_leader_counts_itself_only_when_durable() {
     let start = "S1:F2 2 / S2:F2 2 / S3:L2 2";
     falls(Rule::LeaderCountsSelfWhenDurable, start, |run| {
         propose(run, 3, "a");
-        let (message, _) = on_way(run, 3, 2)[0];
+        let (message, _) = in_flight_between(run, 3, 2)[0];
         act(run, Action::Deliver { message });
         // The disk of S2 is done first, that of S3 never.
         run.step();
-        for (message, _) in on_way(run, 2, 3) {
+        for (message, _) in in_flight_between(run, 2, 3) {
             act(run, Action::Deliver { message });
         }
         crash(run, 3);
@@ -260,7 +260,7 @@ fn the_log_is_cut_only_from_a_conflict() {
         propose(run, 1, "b");
         settle(run);
         // The second request, with both entries, overtakes the first, with one.
-        let requests = on_way(run, 1, 2);
+        let requests = in_flight_between(run, 1, 2);
         let (first, second) = (requests[0].0, requests[1].0);
         act(run, Action::Deliver { message: second });
         settle(run);
@@ -280,7 +280,7 @@ fn append_entries_of_an_older_term_are_refused() {
         // An entry of term 2 is delayed, while term 3 commits another at its index.
         propose(run, 1, "two");
         settle(run);
-        let (late, _) = on_way(run, 1, 2)[0];
+        let (late, _) = in_flight_between(run, 1, 2)[0];
         elect_by(run, 3, &[2]);
         propose(run, 3, "three");
         settle(run);
@@ -301,7 +301,7 @@ fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
         // Figure 8 (a).
         propose(run, 1, "two");
         settle(run);
-        ask_by_hand(run, 1, 2);
+        deliver_round_trip(run, 1, 2);
         drop_all(run, |_| true);
         // Figure 8 (b).
         crash(run, 1);
@@ -401,7 +401,7 @@ fn a_follower_commits_up_to_the_last_new_entry() {
         act(run, Action::Send { from: s(1), to: s(2), empty: false });
         settle(run);
         deliver(run, 1, 2);
-        let (late, _) = on_way(run, 2, 1)[0];
+        let (late, _) = in_flight_between(run, 2, 1)[0];
         // S3 fills S2's log up to that index, and adds an entry that nobody else gets.
         elect_by(run, 3, &[4, 5]);
         bring_entries(run, 3, 2);

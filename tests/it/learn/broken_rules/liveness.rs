@@ -7,17 +7,17 @@
 
 use super::common::*;
 use super::scripts::*;
-use wavetank::raft::{Change, Rule, Timer, TimerRange};
-use wavetank::sim::{Action, Link, Options, Setup};
+use wavetank::raft::{ConfigChange, Rule, Timer, TimerRange};
+use wavetank::sim::{Action, LinkOptions, Setup, SimOptions};
 use wavetank::timeline::Run;
 
-fn with(options: Options) -> Setup {
+fn with(options: SimOptions) -> Setup {
     Setup { options, ..Setup::new(3, 1) }
 }
 
 /// Links on which a message takes a good part of an election timeout.
-fn far() -> Link {
-    Link { latency: TimerRange { min_us: 40_000, max_us: 50_000 }, ..Link::default() }
+fn far() -> LinkOptions {
+    LinkOptions { latency: TimerRange { min_us: 40_000, max_us: 50_000 }, ..LinkOptions::default() }
 }
 
 #[test]
@@ -29,7 +29,7 @@ fn election_timeouts_are_random() {
         wait(run, 10_000);
         assert_eq!(run.checker().leaders().count(), 0);
     };
-    let begin = in_time(with(Options::default()), "S1:F1 1 / S2:F1 1 / S3:F1 1");
+    let begin = in_time(with(SimOptions::default()), "S1:F1 1 / S2:F1 1 / S3:F1 1");
     falls_in(Rule::RandomisedTimeouts, begin, script);
 }
 
@@ -42,7 +42,7 @@ fn a_vote_that_is_refused_does_not_restart_the_election_timer() {
         wait(run, 10_000);
         assert_eq!(told(run), "x←1: failed");
     };
-    let begin = in_time(with(Options::default()), "S1:F2 1 / S2:F2 12 / S3:F2 12");
+    let begin = in_time(with(SimOptions::default()), "S1:F2 1 / S2:F2 12 / S3:F2 12");
     falls_in(Rule::VoteTimerOnlyOnGrant, begin, script);
 }
 
@@ -57,13 +57,13 @@ fn a_leader_of_an_older_term_does_not_restart_the_election_timer() {
         wait(run, 10_000);
         assert_eq!(told(run), "x←1: unknown");
     };
-    let begin = in_time(with(Options::default()), "S1:L2 22 / S2:F2 2 / S3:F2 22");
+    let begin = in_time(with(SimOptions::default()), "S1:L2 22 / S2:F2 2 / S3:F2 22");
     falls_in(Rule::AppendTimerOnlyCurrent, begin, script);
 }
 
 #[test]
 fn nobody_stands_before_a_majority_would_vote_for_it() {
-    let options = Options { pre_vote: true, link: far(), ..Options::default() };
+    let options = SimOptions { pre_vote: true, link: far(), ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S3 can send but not receive.
         act(run, Action::Cut { from: s(1), to: s(3) });
@@ -81,7 +81,7 @@ fn nobody_stands_before_a_majority_would_vote_for_it() {
 #[test]
 fn a_pre_vote_looks_at_the_log() {
     let election = TimerRange { min_us: 150_000, max_us: 1_000_000 };
-    let options = Options { election, heartbeat_us: 200_000, pre_vote: true, ..Options::default() };
+    let options = SimOptions { election, heartbeat_us: 200_000, pre_vote: true, ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S3 is cut off from S1 and gets no entries. S2 hears S1, but not often.
         act(run, groups("12 23"));
@@ -97,7 +97,7 @@ fn a_pre_vote_looks_at_the_log() {
 
 #[test]
 fn a_leader_that_hears_no_majority_steps_down() {
-    let options = Options { check_quorum: true, pre_vote: true, ..Options::default() };
+    let options = SimOptions { check_quorum: true, pre_vote: true, ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S1 can send but not receive: nothing is committed, and nobody else is elected.
         act(run, Action::Cut { from: s(2), to: s(1) });
@@ -111,14 +111,14 @@ fn a_leader_that_hears_no_majority_steps_down() {
 
 #[test]
 fn a_server_that_was_removed_does_not_disturb_the_others() {
-    let options = Options { stickiness: true, link: far(), ..Options::default() };
+    let options = SimOptions { stickiness: true, link: far(), ..SimOptions::default() };
     let four = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2";
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
         until_told(run, 1000);
         // S4 is removed, and does not learn of it.
         act(run, groups("123 4"));
-        act(run, Action::Change { change: Change::Remove(s(4)), at: None });
+        act(run, Action::Change { change: ConfigChange::Remove(s(4)), at: None });
         act(run, Action::SetClock { server: s(4), ppm: 1_000_000 });
         wait(run, 300);
         act(run, Action::Heal);
@@ -133,7 +133,7 @@ fn a_server_that_was_removed_does_not_disturb_the_others() {
 
 #[test]
 fn leadership_is_handed_over_to_a_server_that_has_the_whole_log() {
-    let options = Options { max_entries: 1, ..Options::default() };
+    let options = SimOptions { max_entries: 1, ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S3 is ten entries behind.
         act(run, groups("12 3"));
@@ -149,7 +149,7 @@ fn leadership_is_handed_over_to_a_server_that_has_the_whole_log() {
 
 #[test]
 fn a_new_server_catches_up_before_it_votes() {
-    let options = Options { catch_up_rounds: 10, noop: true, link: far(), ..Options::default() };
+    let options = SimOptions { catch_up_rounds: 10, noop: true, link: far(), ..SimOptions::default() };
     let log = "2".repeat(200);
     let start = format!("S1:L2 {log} c200 / S2:F2 {log} c200 / S3:x2 {log}");
     let script = |run: &mut Run| {
@@ -157,7 +157,7 @@ fn a_new_server_catches_up_before_it_votes() {
         until_told(run, 1000);
         // S3 is down. Of four voters three have to store an entry, and S4 has nothing yet.
         act(run, Action::Boot { server: s(4) });
-        act(run, Action::Change { change: Change::Add(s(4)), at: None });
+        act(run, Action::Change { change: ConfigChange::Add(s(4)), at: None });
         submit(run, put("x", "2"));
         wait(run, 10_000);
         assert_eq!(told(run), "x←1: OK, x←2: unknown");
@@ -167,12 +167,12 @@ fn a_new_server_catches_up_before_it_votes() {
 
 #[test]
 fn a_leader_that_is_removed_leads_until_that_is_committed() {
-    let options = Options { noop: true, ..Options::default() };
+    let options = SimOptions { noop: true, ..SimOptions::default() };
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
         until_told(run, 1000);
         // S1 is removed, and is switched off as soon as it no longer leads.
-        act(run, Action::Change { change: Change::Remove(s(1)), at: Some(s(1)) });
+        act(run, Action::Change { change: ConfigChange::Remove(s(1)), at: Some(s(1)) });
         wait(run, 60);
         assert!(!server(run, 1).node.is_leader());
         crash(run, 1);

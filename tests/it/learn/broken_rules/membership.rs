@@ -2,7 +2,7 @@
 
 use super::common::*;
 use super::scripts::*;
-use wavetank::raft::{Change, Rule};
+use wavetank::raft::{ConfigChange, Rule};
 use wavetank::sim::Action;
 use wavetank::timeline::Run;
 
@@ -22,7 +22,7 @@ fn a_configuration_counts_from_the_append_on() {
         boot(run, 5);
         // Two changes, each committed, and S3 has heard of neither.
         for new in [4, 5] {
-            change(run, 1, Change::Add(s(new)));
+            change(run, 1, ConfigChange::Add(s(new)));
             drop_all(run, |_| true);
             bring_entries(run, 1, 2);
             bring(run, 1, 4);
@@ -44,8 +44,8 @@ fn one_change_at_a_time() {
         settled(run);
         boot(run, 4);
         boot(run, 5);
-        change(run, 1, Change::Add(s(4)));
-        change(run, 1, Change::Add(s(5)));
+        change(run, 1, ConfigChange::Add(s(4)));
+        change(run, 1, ConfigChange::Add(s(5)));
         elect_again(run, 1, &[4, 5]);
         // S2 and S3 have seen neither change, so their configuration has three servers.
         elect_by(run, 2, &[3]);
@@ -58,7 +58,7 @@ fn between_two_configurations_lies_a_joint_one() {
         settled(run);
         boot(run, 4);
         boot(run, 5);
-        change(run, 1, Change::Joint { voters: set("12345"), learners: set(""), manual: false });
+        change(run, 1, ConfigChange::Joint { voters: set("12345"), learners: set(""), manual: false });
         elect_again(run, 1, &[4, 5]);
         elect_by(run, 2, &[3]);
     });
@@ -73,13 +73,13 @@ fn no_change_before_an_entry_of_the_own_term_is_committed() {
         replicate(run, 1, 3);
         assert_eq!(commit(run, 1), 1);
         boot(run, 5);
-        change(run, 1, Change::Add(s(5)));
+        change(run, 1, ConfigChange::Add(s(5)));
         drop_all(run, |_| true);
         bring(run, 1, 5);
         // S2 knows nothing of that, and removes S1: two of the three that are left commit it.
         elect_by(run, 2, &[3, 4]);
         drop_all(run, |_| true);
-        change(run, 2, Change::Remove(s(1)));
+        change(run, 2, ConfigChange::Remove(s(1)));
         drop_all(run, |_| true);
         bring(run, 2, 3);
         assert_eq!(commit(run, 2), 2);
@@ -97,7 +97,7 @@ fn learners_are_not_counted() {
     falls(Rule::LearnersNotCounted, LED, |run| {
         settled(run);
         boot(run, 4);
-        change(run, 1, Change::Learner(s(4)));
+        change(run, 1, ConfigChange::Learner(s(4)));
         for follower in [2, 3, 4] {
             bring_entries(run, 1, follower);
         }
@@ -135,13 +135,13 @@ fn a_leader_outside_does_not_count_itself() {
         assert_eq!(commit(run, 1), 1);
         drop_all(run, |_| true);
         // S1's own removal reaches S3 and S4. Its next entry reaches only S2.
-        change(run, 1, Change::Remove(s(1)));
+        change(run, 1, ConfigChange::Remove(s(1)));
         deliver(run, 1, 3);
         deliver(run, 1, 4);
         drop_all(run, |_| true);
         propose(run, 1, "a");
         settle(run);
-        ask_by_hand(run, 1, 2);
+        deliver_round_trip(run, 1, 2);
         drop_all(run, |_| true);
         // S1 and S2 were no majority of the new configuration: S2, S3 and S4.
         elect_by(run, 3, &[4]);
@@ -158,19 +158,19 @@ fn a_candidate_steps_back_before_it_learns_of_another_configuration() {
         // S4 becomes a candidate, and S5's vote is delayed. S2 is elected in the same term.
         time_out(run, 4);
         deliver(run, 4, 5);
-        let (yes, _) = on_way(run, 5, 4)[0];
+        let (yes, _) = in_flight_between(run, 5, 4)[0];
         time_out(run, 2);
-        ask_by_hand(run, 2, 1);
-        ask_by_hand(run, 2, 3);
+        deliver_round_trip(run, 2, 1);
+        deliver_round_trip(run, 2, 3);
         assert!(server(run, 2).node.is_leader());
         propose_unheard(run, 2, "a");
         bring(run, 2, 1);
         bring(run, 2, 3);
         // S2's voters are removed one by one. S4 gets those entries while still a candidate.
-        change(run, 2, Change::Remove(s(1)));
+        change(run, 2, ConfigChange::Remove(s(1)));
         bring_entries(run, 2, 3);
         bring_entries(run, 2, 4);
-        change(run, 2, Change::Remove(s(3)));
+        change(run, 2, ConfigChange::Remove(s(3)));
         bring_entries(run, 2, 4);
         // S4 and S5 are now a majority of three.
         act(run, Action::Deliver { message: yes });

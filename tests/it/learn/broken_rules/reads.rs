@@ -18,7 +18,7 @@ fn write_by_hand(run: &mut Run, leader: u8, followers: &[u8]) {
         replicate(run, leader, follower);
     }
     answered(run);
-    assert_eq!(told(run), "x←1: OK", "{}", story(run));
+    assert_eq!(told(run), "x←1: OK", "{}", recent_events(run));
     drop_all(run, |_| true);
 }
 

@@ -2,9 +2,9 @@
 use super::common::*;
 use serde::Serialize;
 use wavetank::kv::Op;
-use wavetank::learn::broken;
-use wavetank::raft::{Change, ReadMode, Rule};
-use wavetank::sim::{Action, ClientId, Endpoint, Finished, Outcome, PacketName, Setup};
+use wavetank::learn::broken_rules;
+use wavetank::raft::{ConfigChange, ReadMode, Rule};
+use wavetank::sim::{Action, ClientId, Endpoint, FinishedRequest, PacketName, RequestOutcome, Setup};
 use wavetank::timeline::{Recording, Run};
 
 /// Three servers with one entry.
@@ -13,20 +13,20 @@ pub const THREE: &str = "S1:F1 1 / S2:F1 1 / S3:F1 1";
 pub const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
 
 /// The setup and initial state of a script, and whether it uses manual mode.
-pub struct Begin<'a> {
+pub struct ScriptStart<'a> {
     setup: Setup,
     start: &'a str,
     by_hand: bool,
 }
 
 /// Starts in manual mode from a shorthand state.
-pub fn by_hand(setup: Setup, start: &str) -> Begin<'_> {
-    Begin { setup, start, by_hand: true }
+pub fn by_hand(setup: Setup, start: &str) -> ScriptStart<'_> {
+    ScriptStart { setup, start, by_hand: true }
 }
 
 /// Starts a timed run from a shorthand state.
-pub fn in_time(setup: Setup, start: &str) -> Begin<'_> {
-    Begin { setup, start, by_hand: false }
+pub fn in_time(setup: Setup, start: &str) -> ScriptStart<'_> {
+    ScriptStart { setup, start, by_hand: false }
 }
 
 /// Plays a script in manual mode with the rule off, and checks its recording.
@@ -37,18 +37,18 @@ pub fn falls(rule: Rule, start: &str, script: impl Fn(&mut Run)) {
 
 /// Like [`falls`], with a custom setup.
 #[track_caller]
-pub fn falls_in(rule: Rule, begin: Begin, script: impl Fn(&mut Run)) {
+pub fn falls_in(rule: Rule, begin: ScriptStart, script: impl Fn(&mut Run)) {
     falls_as(rule, None, begin, script);
 }
 
 /// Like [`falls_in`], for a rule with several recordings.
 #[track_caller]
-pub fn falls_as(rule: Rule, variant: Option<&str>, begin: Begin, script: impl Fn(&mut Run)) {
-    let row = broken::of(rule).find(|row| row.variant == variant).expect("the table has a row for it");
-    let Begin { setup, start, by_hand } = begin;
+pub fn falls_as(rule: Rule, variant: Option<&str>, begin: ScriptStart, script: impl Fn(&mut Run)) {
+    let row = broken_rules::of(rule).find(|row| row.variant == variant).expect("the table has a row for it");
+    let ScriptStart { setup, start, by_hand } = begin;
     let off: Vec<Rule> = [rule].iter().chain(row.besides).copied().collect();
     let setup = without(&setup, &off);
-    let mut run = if by_hand { still(&setup, start) } else { state_with(&setup, start) };
+    let mut run = if by_hand { manual_state(&setup, start) } else { state_with(&setup, start) };
     script(&mut run);
     compare(&row.name(), &lines(&run.recording()));
 }
@@ -95,7 +95,7 @@ pub fn boot(run: &mut Run, n: u8) {
 
 /// Starts a configuration change at a leader.
 #[track_caller]
-pub fn change(run: &mut Run, at: u8, change: Change) {
+pub fn change(run: &mut Run, at: u8, change: ConfigChange) {
     act(run, Action::Change { change, at: Some(s(at)) });
     settle(run);
 }
@@ -122,7 +122,7 @@ pub fn bring(run: &mut Run, from: u8, to: u8) {
             return drop_all(run, |message| message.from == s(from) || message.to == s(from));
         }
     }
-    panic!("S{to} is not brought up to S{from}\n{}", story(run));
+    panic!("S{to} is not brought up to S{from}\n{}", recent_events(run));
 }
 
 /// Replicates the leader's whole log to a server.
@@ -135,7 +135,7 @@ pub fn bring_entries(run: &mut Run, from: u8, to: u8) {
             return drop_all(run, |message| message.from == s(from) || message.to == s(from));
         }
     }
-    panic!("S{to} is not brought up to S{from}\n{}", story(run));
+    panic!("S{to} is not brought up to S{from}\n{}", recent_events(run));
 }
 
 /// Makes the leader step down, and be elected again by these voters.
@@ -156,7 +156,7 @@ pub fn goes_on(run: &mut Run, n: u8, followers: &[u8]) {
         bring_entries(run, n, follower);
     }
     let node = &server(run, n).node;
-    assert_eq!(node.commit(), node.log().last_index(), "{}", story(run));
+    assert_eq!(node.commit(), node.log().last_index(), "{}", recent_events(run));
 }
 
 // Clients.
@@ -211,10 +211,10 @@ pub fn answered(run: &mut Run) {
 
 /// Returns the client's requests and results, oldest first: `x←1: OK, x?: 1`.
 pub fn told(run: &Run) -> String {
-    let say = |Finished { op, outcome, .. }: &Finished| match outcome {
-        Outcome::Done(output) => format!("{op}: {output}"),
-        Outcome::Failed => format!("{op}: failed"),
-        Outcome::Unknown => format!("{op}: unknown"),
+    let say = |FinishedRequest { op, outcome, .. }: &FinishedRequest| match outcome {
+        RequestOutcome::Done(output) => format!("{op}: {output}"),
+        RequestOutcome::Failed => format!("{op}: failed"),
+        RequestOutcome::Unknown => format!("{op}: unknown"),
     };
     run.world().clients()[0].finished.iter().map(say).collect::<Vec<_>>().join(", ")
 }

@@ -3,7 +3,7 @@
 
 use super::common::*;
 use super::scripts::*;
-use wavetank::raft::{Change, Rule};
+use wavetank::raft::{ConfigChange, Rule};
 use wavetank::sim::{Action, PacketName, Setup};
 use wavetank::timeline::Run;
 
@@ -19,7 +19,7 @@ fn compact(run: &mut Run, n: u8) {
 fn send(run: &mut Run, from: u8, to: u8) -> PacketName {
     act(run, Action::Send { from: s(from), to: s(to), empty: false });
     settle(run);
-    on_way(run, from, to).last().expect("it was sent").0
+    in_flight_between(run, from, to).last().expect("it was sent").0
 }
 
 /// Delivers a message, and then its reply.
@@ -41,12 +41,12 @@ fn an_old_snapshot_is_ignored() {
         let first = send(run, 1, 2);
         act(run, Action::Duplicate { message: first });
         receive(run, first);
-        let late = on_way(run, 1, 2)[0].0;
+        let late = in_flight_between(run, 1, 2)[0].0;
         assert_eq!((late.sent_us, late.k), (first.sent_us, first.k));
         // Meanwhile S1 and S2 commit another entry, and S2 compacts its log as well.
         propose(run, 1, "b");
         settle(run);
-        let next = on_way(run, 1, 2).into_iter().map(|(name, _)| name).find(|name| *name != late);
+        let next = in_flight_between(run, 1, 2).into_iter().map(|(name, _)| name).find(|name| *name != late);
         receive(run, next.expect("it was sent"));
         let heartbeat = send(run, 1, 2);
         receive(run, heartbeat);
@@ -67,9 +67,9 @@ fn what_follows_a_snapshot_stays_in_the_log() {
         // S3 gets the first of two entries, and S2 is sent both.
         propose(run, 1, "a");
         settle(run);
-        let to_third = on_way(run, 1, 3)[0].0;
+        let to_third = in_flight_between(run, 1, 3)[0].0;
         propose_behind(run, "b");
-        let both = on_way(run, 1, 2).last().expect("it was sent").0;
+        let both = in_flight_between(run, 1, 2).last().expect("it was sent").0;
         receive(run, to_third);
         assert_eq!(commit(run, 1), 2);
         // S1 compacts the first entry, so S2 appears to need a snapshot.
@@ -98,7 +98,7 @@ fn a_snapshot_carries_the_configuration() {
         bring(run, 1, 3);
         for new in [4, 5] {
             boot(run, new);
-            change(run, 1, Change::Add(s(new)));
+            change(run, 1, ConfigChange::Add(s(new)));
             drop_all(run, |_| true);
             bring_entries(run, 1, 3);
             bring(run, 1, 4);

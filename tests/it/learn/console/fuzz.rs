@@ -2,7 +2,7 @@
 
 use super::{cluster, later};
 use proptest::prelude::*;
-use wavetank::console::{COMMANDS, Shell, complete};
+use wavetank::console::{COMMANDS, ConsoleShell, complete};
 use wavetank::raft::Rule;
 
 /// Pieces of lines, so that random lines get past the first word.
@@ -78,7 +78,7 @@ proptest! {
     #[test]
     fn no_line_panics(lines in proptest::collection::vec(prop_oneof![line(), ".{0,40}"], 1..6)) {
         let mut run = cluster();
-        let mut shell = Shell::new();
+        let mut shell = ConsoleShell::new();
         for line in &lines {
             shell.execute(line, &mut run);
             let _ = complete(line, &run);

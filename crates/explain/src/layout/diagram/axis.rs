@@ -1,21 +1,21 @@
 //! Maps times to x coordinates, with idle periods optionally folded to a fixed width.
 
-use super::Band;
+use super::IdlePeriod;
 
 /// The width of a folded period in pixels, whatever its duration.
 pub const BAND_PX: f64 = 44.0;
 
 /// The time axis, in pixels from the diagram's start. All `scale` arguments are pixels per microsecond.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Axis {
+pub struct FoldedTimeAxis {
     start_us: f64,
     end_us: f64,
-    folds: Vec<Fold>,
+    folds: Vec<FoldedInterval>,
 }
 
 /// A period that is drawn at a fixed width.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Fold {
+struct FoldedInterval {
     from_us: f64,
     to_us: f64,
     /// The total unfolded time before this period.
@@ -24,25 +24,25 @@ struct Fold {
     before: f64,
 }
 
-impl Fold {
+impl FoldedInterval {
     fn x(&self, scale: f64) -> f64 {
         self.shown_us * scale + self.before * BAND_PX
     }
 }
 
-impl Axis {
+impl FoldedTimeAxis {
     /// Creates the axis for a time range. The `folded` periods must be sorted and disjoint.
     #[must_use]
-    pub fn new(start_us: u64, end_us: u64, folded: impl Iterator<Item = Band>) -> Axis {
-        let mut folds: Vec<Fold> = Vec::new();
+    pub fn new(start_us: u64, end_us: u64, folded: impl Iterator<Item = IdlePeriod>) -> FoldedTimeAxis {
+        let mut folds: Vec<FoldedInterval> = Vec::new();
         for band in folded {
             let (from_us, to_us) = (band.from_us as f64, band.to_us as f64);
             let (end_us, shown_us) =
                 folds.last().map_or((start_us as f64, 0.0), |last| (last.to_us, last.shown_us));
             let shown_us = shown_us + (from_us - end_us).max(0.0);
-            folds.push(Fold { from_us, to_us, shown_us, before: folds.len() as f64 });
+            folds.push(FoldedInterval { from_us, to_us, shown_us, before: folds.len() as f64 });
         }
-        Axis { start_us: start_us as f64, end_us: end_us as f64, folds }
+        FoldedTimeAxis { start_us: start_us as f64, end_us: end_us as f64, folds }
     }
 
     /// Returns the unfolded time in microseconds, and the number of folded periods.

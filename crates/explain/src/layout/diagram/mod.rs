@@ -5,42 +5,48 @@
 //! it, and is never guessed. The size is bounded by [`EVENTS_MAX`].
 
 mod axis;
-mod cone;
-mod follow;
-mod lines;
-mod picture;
-mod quiet;
-mod sheet;
-mod spans;
+mod causal_cone;
+mod draw_list;
+mod entry_path;
+mod idle_periods;
+mod message_lines;
+mod role_spans;
 mod svg;
+mod viewport;
 
-pub use axis::{Axis, BAND_PX};
-pub use cone::{Cone, Relation};
-pub use follow::{Follow, STEPS_MAX, Step, StepKind, follow};
-pub use lines::{End, Line, MessageKind};
-pub use picture::{Colour, Dash, Fold, Light, MarkLook, Picture, Shape, StrokeLook, Words, picture};
-pub use quiet::{BAND_MIN, Band, bands};
-pub use sheet::{GUTTER_PX, Hit, SCALE_MAX, Sheet, TOP_PX};
-pub use spans::Span;
+pub use axis::{BAND_PX, FoldedTimeAxis};
+pub use causal_cone::{CausalCone, CausalRelation};
+pub use draw_list::{
+    DashPattern, DiagramColour, DiagramDrawList, DiagramHighlight, DiagramLabel, FoldPlaceholder, MarkShape,
+    MarkStyle, StrokeStyle, picture,
+};
+pub use entry_path::{EntryPath, EntryPathStep, EntryPathStepKind, STEPS_MAX, follow};
+pub use idle_periods::{BAND_MIN, IdlePeriod, bands};
+pub use message_lines::{DeliveryOutcome, MessageLine, MessageLineKind};
+pub use role_spans::RoleSpan;
 pub use svg::{svg, svg_size};
+pub use viewport::{DiagramHit, DiagramViewport, GUTTER_PX, SCALE_MAX, TOP_PX};
 
 use crate::collections::Set;
 use crate::i18n::say;
 use crate::raft::{Index, ServerId, Term};
-use crate::sim::{Action, ClientId, Endpoint, Event, EventId, PacketName, What};
+use crate::sim::{Action, ClientId, Endpoint, Event, EventId, EventKind, PacketName};
 use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
+#[doc(hidden)]
+pub use crate::compat::layout_diagram::*;
+
 /// The most events in one diagram. Later events are left out.
 pub const EVENTS_MAX: usize = 10_000;
 
-/// The artificial duration of one step in [`Diagram::by_steps`].
+/// The artificial duration of one step in [`SpaceTimeDiagram::by_steps`].
 const STEP_US: u64 = 1000;
 
 /// One row of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Row {
+pub enum DiagramRow {
     /// A client's row.
     Client(ClientId),
     /// A server's row.
@@ -49,28 +55,28 @@ pub enum Row {
     Hand,
 }
 
-impl fmt::Display for Row {
+impl fmt::Display for DiagramRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Row::Client(id) => id.fmt(f),
-            Row::Server(id) => id.fmt(f),
-            Row::Hand => say!("diagram-all").fmt(f),
+            DiagramRow::Client(id) => id.fmt(f),
+            DiagramRow::Server(id) => id.fmt(f),
+            DiagramRow::Hand => say!("diagram-all").fmt(f),
         }
     }
 }
 
-impl From<Endpoint> for Row {
-    fn from(end: Endpoint) -> Row {
+impl From<Endpoint> for DiagramRow {
+    fn from(end: Endpoint) -> DiagramRow {
         match end {
-            Endpoint::Server(id) => Row::Server(id),
-            Endpoint::Client(id) => Row::Client(id),
+            Endpoint::Server(id) => DiagramRow::Server(id),
+            Endpoint::Client(id) => DiagramRow::Client(id),
         }
     }
 }
 
 /// What kind of event a point is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum PointKind {
+pub enum EventPointKind {
     /// A timer ran out.
     Timer,
     /// A message was received.
@@ -89,8 +95,8 @@ pub enum PointKind {
 
 /// An event as a point in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Point {
-    /// The index of the point's row in [`Diagram::rows`].
+pub struct EventPoint {
+    /// The index of the point's row in [`SpaceTimeDiagram::rows`].
     pub row: usize,
     /// Whether the event happened at the row's server or client. A dropped message did not, but is drawn on
     /// the receiver's row.
@@ -98,7 +104,7 @@ pub struct Point {
     /// The event's time, in microseconds.
     pub at_us: u64,
     /// What kind of event.
-    pub kind: PointKind,
+    pub kind: EventPointKind,
     /// The server's term after the event.
     pub term: Option<Term>,
     /// The new commitIndex, if the event raised it.
@@ -107,53 +113,53 @@ pub struct Point {
 
 /// A range of a run's events as a space-time diagram.
 #[derive(Clone, Debug)]
-pub struct Diagram {
+pub struct SpaceTimeDiagram {
     events: Vec<Arc<Event>>,
-    rows: Vec<Row>,
-    points: Vec<Point>,
+    rows: Vec<DiagramRow>,
+    points: Vec<EventPoint>,
     /// For each row, the indexes of its events, ascending.
     on_row: Vec<Vec<u32>>,
-    lines: Vec<Line>,
+    lines: Vec<MessageLine>,
     /// The running maximum of the lines' end times, so that binary search finds the visible lines.
     ends_us: Vec<u64>,
-    spans: Vec<Span>,
-    before: Vec<cone::Before>,
-    /// Whether the axis counts steps instead of time: see [`Diagram::by_steps`].
+    spans: Vec<RoleSpan>,
+    before: Vec<causal_cone::EventPredecessors>,
+    /// Whether the axis counts steps instead of time: see [`SpaceTimeDiagram::by_steps`].
     is_by_steps: bool,
 }
 
-impl Diagram {
+impl SpaceTimeDiagram {
     /// Builds the diagram of the first [`EVENTS_MAX`] `events`, which must be sorted by id. It has rows for
     /// `servers` servers, and for any other server or client that the events name.
     #[must_use]
-    pub fn new(events: Vec<Arc<Event>>, servers: u8) -> Diagram {
-        Diagram::build(events, servers, false)
+    pub fn new(events: Vec<Arc<Event>>, servers: u8) -> SpaceTimeDiagram {
+        SpaceTimeDiagram::build(events, servers, false)
     }
 
     /// Builds a diagram of events between which no time passes. Each action begins a step, numbered from 1,
     /// and all steps are equally wide.
     #[must_use]
-    pub fn by_steps(events: &[Arc<Event>], servers: u8) -> Diagram {
-        let steps = events.chunk_by(|_, next| !matches!(next.what, What::Acted { .. }));
+    pub fn by_steps(events: &[Arc<Event>], servers: u8) -> SpaceTimeDiagram {
+        let steps = events.chunk_by(|_, next| !matches!(next.what, EventKind::Acted { .. }));
         let retimed = (1..).zip(steps).flat_map(|(number, step)| {
             let at_us = move |place: u64| number * STEP_US + place * STEP_US / (step.len() as u64 + 1);
             (0..)
                 .zip(step)
                 .map(move |(place, event)| Arc::new(Event { at_us: at_us(place), ..Event::clone(event) }))
         });
-        Diagram::build(retimed.collect(), servers, true)
+        SpaceTimeDiagram::build(retimed.collect(), servers, true)
     }
 
-    fn build(mut events: Vec<Arc<Event>>, servers: u8, is_by_steps: bool) -> Diagram {
+    fn build(mut events: Vec<Arc<Event>>, servers: u8, is_by_steps: bool) -> SpaceTimeDiagram {
         events.truncate(EVENTS_MAX);
         let rows = rows(&events, servers);
-        let points: Vec<Point> = events.iter().map(|event| point(event, &rows)).collect();
+        let points: Vec<EventPoint> = events.iter().map(|event| point(event, &rows)).collect();
         let mut on_row = vec![Vec::new(); rows.len()];
         for (place, point) in points.iter().enumerate() {
             on_row[point.row].push(place as u32);
         }
 
-        let mut lines = lines::lines(&events, &rows);
+        let mut lines = message_lines::lines(&events, &rows);
         if is_by_steps {
             for line in &mut lines {
                 line.start_us = line.sent_by.map_or(STEP_US / 2, |place| events[place].at_us);
@@ -167,9 +173,9 @@ impl Diagram {
         });
         let ends_us = ends_us.collect();
 
-        let spans = spans::spans(&events, &rows);
-        let before = cone::before(&events, &points, &lines);
-        Diagram { events, rows, points, on_row, lines, ends_us, spans, before, is_by_steps }
+        let spans = role_spans::spans(&events, &rows);
+        let before = causal_cone::predecessors(&events, &points, &lines);
+        SpaceTimeDiagram { events, rows, points, on_row, lines, ends_us, spans, before, is_by_steps }
     }
 
     /// Returns the events, oldest first. A `place` in this module is an index into this list.
@@ -180,13 +186,13 @@ impl Diagram {
 
     /// Returns the rows from top to bottom: clients, servers, global actions.
     #[must_use]
-    pub fn rows(&self) -> &[Row] {
+    pub fn rows(&self) -> &[DiagramRow] {
         &self.rows
     }
 
     /// The points, one for each event, in their order.
     #[must_use]
-    pub fn points(&self) -> &[Point] {
+    pub fn points(&self) -> &[EventPoint] {
         &self.points
     }
 
@@ -198,13 +204,13 @@ impl Diagram {
 
     /// The messages, in the order of their sending.
     #[must_use]
-    pub fn lines(&self) -> &[Line] {
+    pub fn lines(&self) -> &[MessageLine] {
         &self.lines
     }
 
     /// Returns a message's line, if it is in the diagram.
     #[must_use]
-    pub fn line(&self, name: PacketName) -> Option<&Line> {
+    pub fn line(&self, name: PacketName) -> Option<&MessageLine> {
         if self.is_by_steps {
             return self.lines.iter().find(|line| line.message == name);
         }
@@ -215,7 +221,7 @@ impl Diagram {
 
     /// Returns the servers' roles and terms over time, row by row.
     #[must_use]
-    pub fn spans(&self) -> &[Span] {
+    pub fn spans(&self) -> &[RoleSpan] {
         &self.spans
     }
 
@@ -240,7 +246,7 @@ impl Diagram {
         first..end.max(first)
     }
 
-    /// Returns a range of [`Diagram::lines`] that includes all lines which overlap the interval, and possibly
+    /// Returns a range of [`SpaceTimeDiagram::lines`] that includes all lines which overlap the interval, and possibly
     /// others.
     #[must_use]
     pub fn lines_within(&self, from_us: u64, to_us: u64) -> Range<usize> {
@@ -251,12 +257,12 @@ impl Diagram {
 }
 
 /// The rows that the events need.
-fn rows(events: &[Arc<Event>], servers: u8) -> Vec<Row> {
-    let mut rows = Set::from_iter(ServerId::first(servers).map(Row::Server));
+fn rows(events: &[Arc<Event>], servers: u8) -> Vec<DiagramRow> {
+    let mut rows = Set::from_iter(ServerId::first(servers).map(DiagramRow::Server));
     for event in events {
         rows.extend(host(event).or_else(|| shown_on(event)));
         for name in event.sent.iter().chain(message_of(event).or_else(|| held(event)).as_ref()) {
-            rows.extend([Row::from(name.from), Row::from(name.to)]);
+            rows.extend([DiagramRow::from(name.from), DiagramRow::from(name.to)]);
         }
     }
     rows.into_iter().collect()
@@ -265,9 +271,9 @@ fn rows(events: &[Arc<Event>], servers: u8) -> Vec<Row> {
 /// Returns the message that the event delivers, drops or queues.
 pub(super) fn message_of(event: &Event) -> Option<PacketName> {
     match &event.what {
-        What::Delivered { message, .. } | What::Dropped { message, .. } | What::Queued { message, .. } => {
-            Some(*message)
-        }
+        EventKind::Delivered { message, .. }
+        | EventKind::Dropped { message, .. }
+        | EventKind::Queued { message, .. } => Some(*message),
         _ => None,
     }
 }
@@ -275,47 +281,47 @@ pub(super) fn message_of(event: &Event) -> Option<PacketName> {
 /// Returns the message that the event's `Hold` action holds back.
 pub(super) fn held(event: &Event) -> Option<PacketName> {
     match &event.what {
-        What::Acted { action: Action::Hold { message }, refused: None } => Some(*message),
+        EventKind::Acted { action: Action::Hold { message }, refused: None } => Some(*message),
         _ => None,
     }
 }
 
 /// Returns the server or client at which an event happened. `None` for network events and global actions.
-pub(super) fn host(event: &Event) -> Option<Row> {
+pub(super) fn host(event: &Event) -> Option<DiagramRow> {
     match &event.what {
-        What::Delivered { message, .. } => Some(message.to.into()),
-        What::Woke { client, .. } | What::Ticked { client } => Some(Row::Client(*client)),
-        What::Acted { action: Action::Submit { client, .. }, refused: None } => {
-            Some(Row::Client(client.unwrap_or(ClientId::PERSON)))
+        EventKind::Delivered { message, .. } => Some(message.to.into()),
+        EventKind::Woke { client, .. } | EventKind::Ticked { client } => Some(DiagramRow::Client(*client)),
+        EventKind::Acted { action: Action::Submit { client, .. }, refused: None } => {
+            Some(DiagramRow::Client(client.unwrap_or(ClientId::PERSON)))
         }
-        _ => event.server.map(Row::Server),
+        _ => event.server.map(DiagramRow::Server),
     }
 }
 
 /// Returns the row for an event that happened at no server or client.
-fn shown_on(event: &Event) -> Option<Row> {
+fn shown_on(event: &Event) -> Option<DiagramRow> {
     match &event.what {
-        What::Acted { .. } => Some(Row::Hand),
+        EventKind::Acted { .. } => Some(DiagramRow::Hand),
         _ => message_of(event).map(|name| name.to.into()),
     }
 }
 
-fn point(event: &Event, rows: &[Row]) -> Point {
+fn point(event: &Event, rows: &[DiagramRow]) -> EventPoint {
     let host = host(event);
     let row = host.or_else(|| shown_on(event)).and_then(|row| row_at(rows, row));
     let change = event.change.as_ref();
-    Point {
+    EventPoint {
         row: row.unwrap_or(0),
         takes_part: host.is_some(),
         at_us: event.at_us,
         kind: match &event.what {
-            What::Acted { .. } => PointKind::Action,
-            What::Fired { .. } => PointKind::Timer,
-            What::Delivered { .. } => PointKind::Delivery,
-            What::Dropped { .. } => PointKind::Lost,
-            What::Queued { .. } => PointKind::Waits,
-            What::Synced { .. } => PointKind::Write,
-            What::Woke { .. } | What::Ticked { .. } => PointKind::Client,
+            EventKind::Acted { .. } => EventPointKind::Action,
+            EventKind::Fired { .. } => EventPointKind::Timer,
+            EventKind::Delivered { .. } => EventPointKind::Delivery,
+            EventKind::Dropped { .. } => EventPointKind::Lost,
+            EventKind::Queued { .. } => EventPointKind::Waits,
+            EventKind::Synced { .. } => EventPointKind::Write,
+            EventKind::Woke { .. } | EventKind::Ticked { .. } => EventPointKind::Client,
         },
         term: change.map(|change| change.after.term),
         commit: change.filter(|c| c.after.commit > c.before.commit).map(|c| c.after.commit),
@@ -323,6 +329,6 @@ fn point(event: &Event, rows: &[Row]) -> Point {
 }
 
 /// Returns the index of a row.
-pub(super) fn row_at(rows: &[Row], row: Row) -> Option<usize> {
+pub(super) fn row_at(rows: &[DiagramRow], row: DiagramRow) -> Option<usize> {
     rows.binary_search(&row).ok()
 }

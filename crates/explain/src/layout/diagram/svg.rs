@@ -1,26 +1,28 @@
 //! Exports the visible part of a diagram as an SVG on white, for print and slides.
 
-use super::picture::{Colour, Light, MarkLook, Picture, Shape, StrokeLook, picture};
-use super::sheet::{GUTTER_PX, TOP_PX};
-use super::{Row, Sheet};
-use crate::i18n::{Arg, say};
-use crate::layout::markup::{escaped, line};
+use super::draw_list::{
+    DiagramColour, DiagramDrawList, DiagramHighlight, MarkShape, MarkStyle, StrokeStyle, picture,
+};
+use super::viewport::{GUTTER_PX, TOP_PX};
+use super::{DiagramRow, DiagramViewport};
+use crate::i18n::{TextArgument, say};
+use crate::layout::xml::{escaped, line};
 use std::fmt::Write;
 
 /// The heights of the title and of the legend.
 const TITLE_PX: f64 = 28.0;
-const KEY_PX: f64 = 61.0;
+const LEGEND_PX: f64 = 61.0;
 
 /// Returns the width and height of a viewport's SVG.
 #[must_use]
-pub fn svg_size(sheet: &Sheet) -> (f64, f64) {
+pub fn svg_size(sheet: &DiagramViewport) -> (f64, f64) {
     let (width, height) = sheet.size();
-    (width, TITLE_PX + height + KEY_PX)
+    (width, TITLE_PX + height + LEGEND_PX)
 }
 
 /// Renders the viewport as a self-contained SVG file, with a title and a legend.
 #[must_use]
-pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> String {
+pub fn svg(sheet: &DiagramViewport, light: Option<&DiagramHighlight>, chosen: Option<usize>) -> String {
     let picture = picture(sheet, light, chosen);
     let (_, height) = sheet.size();
     let (width, total) = svg_size(sheet);
@@ -64,12 +66,12 @@ pub fn svg(sheet: &Sheet, light: Option<&Light>, chosen: Option<usize>) -> Strin
     }
     out.push_str("</g>\n");
 
-    key(&mut out, TITLE_PX + height);
+    legend(&mut out, TITLE_PX + height);
     out.push_str("</svg>\n");
     out
 }
 
-fn title(sheet: &Sheet) -> String {
+fn title(sheet: &DiagramViewport) -> String {
     let events = sheet.diagram.events();
     let places = sheet.places();
     let (Some(first), Some(last)) = (events.get(places.start), events.get(places.end.wrapping_sub(1))) else {
@@ -78,13 +80,13 @@ fn title(sheet: &Sheet) -> String {
     if sheet.diagram.is_by_steps {
         return say!("diagram-title-steps", last = last.at_us / super::STEP_US).into();
     }
-    let servers = sheet.diagram.rows().iter().filter(|row| matches!(row, Row::Server(_))).count();
-    let (from, to) = (Arg::Moment(first.at_us), Arg::Moment(last.at_us));
+    let servers = sheet.diagram.rows().iter().filter(|row| matches!(row, DiagramRow::Server(_))).count();
+    let (from, to) = (TextArgument::Moment(first.at_us), TextArgument::Moment(last.at_us));
     say!("diagram-title", first = first.id.0, last = last.id.0, from, to, servers).into()
 }
 
 /// Writes all shapes and labels except the row names.
-fn body(out: &mut String, picture: &Picture, height: f64) {
+fn body(out: &mut String, picture: &DiagramDrawList, height: f64) {
     for fold in &picture.folds {
         let middle = (fold.left + fold.right) / 2.0;
         line(
@@ -132,7 +134,7 @@ fn body(out: &mut String, picture: &Picture, height: f64) {
     }
 }
 
-fn stroke(out: &mut String, look: &StrokeLook, strokes: &[[f64; 4]]) {
+fn stroke(out: &mut String, look: &StrokeStyle, strokes: &[[f64; 4]]) {
     let mut path = String::new();
     for [x0, y0, x1, y1] in strokes {
         let _ = write!(path, "M{x0:.1} {y0:.1}L{x1:.1} {y1:.1}");
@@ -155,12 +157,12 @@ fn faded(faded: bool) -> &'static str {
     if faded { r#" opacity="0.18""# } else { "" }
 }
 
-fn mark(out: &mut String, look: &MarkLook, marks: &[[f64; 2]]) {
+fn mark(out: &mut String, look: &MarkStyle, marks: &[[f64; 2]]) {
     let path: String =
         marks.iter().map(|&[x, y]| outline(look.shape, x, y, f64::from(look.tenths) / 10.0)).collect();
     let (fill, stroke, width) = match (look.shape, look.filled) {
-        (Shape::Cross | Shape::Bars | Shape::Check, _) => ("none", colour(look.colour), 2.0),
-        (Shape::Ring, _) => ("none", colour(look.colour), if look.layer == 9 { 2.5 } else { 1.5 }),
+        (MarkShape::Cross | MarkShape::Bars | MarkShape::Check, _) => ("none", colour(look.colour), 2.0),
+        (MarkShape::Ring, _) => ("none", colour(look.colour), if look.layer == 9 { 2.5 } else { 1.5 }),
         (_, true) => (colour(look.colour), "#1b2c39", 0.6),
         (_, false) => ("#ffffff", colour(look.colour), 1.6),
     };
@@ -174,9 +176,9 @@ fn mark(out: &mut String, look: &MarkLook, marks: &[[f64; 2]]) {
 }
 
 /// Returns the SVG path of a shape with centre `(x, y)` and radius `r`.
-fn outline(shape: Shape, x: f64, y: f64, r: f64) -> String {
+fn outline(shape: MarkShape, x: f64, y: f64, r: f64) -> String {
     match shape {
-        Shape::Disc | Shape::Ring => {
+        MarkShape::Disc | MarkShape::Ring => {
             format!(
                 "M{:.1} {y:.1}a{r:.1} {r:.1} 0 1 0 {:.1} 0a{r:.1} {r:.1} 0 1 0 {:.1} 0z",
                 x - r,
@@ -184,18 +186,28 @@ fn outline(shape: Shape, x: f64, y: f64, r: f64) -> String {
                 -2.0 * r
             )
         }
-        Shape::Badge => format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r),
-        Shape::Triangle => format!("M{x:.1} {:.1}l{r:.1} {:.1}h{:.1}z", y - r, 2.0 * r, -2.0 * r),
-        Shape::Square => format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r),
-        Shape::Diamond => format!("M{x:.1} {:.1}l{r:.1} {r:.1}-{r:.1} {r:.1}-{r:.1}-{r:.1}z", y - r),
-        Shape::Cross => format!("M{:.1} {:.1}l{2:.1} {2:.1}m0-{2:.1}l-{2:.1} {2:.1}", x - r, y - r, 2.0 * r),
-        Shape::Bars => format!("M{:.1} {:.1}v{2:.1}m{3:.1}-{2:.1}v{2:.1}", x - r / 2.0, y - r, 2.0 * r, r),
-        Shape::Check => format!("M{:.1} {y:.1}l{:.1} {r:.1} {:.1}-{:.1}", x - r, r * 0.7, r * 1.3, 2.0 * r),
+        MarkShape::Badge => {
+            format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r)
+        }
+        MarkShape::Triangle => format!("M{x:.1} {:.1}l{r:.1} {:.1}h{:.1}z", y - r, 2.0 * r, -2.0 * r),
+        MarkShape::Square => {
+            format!("M{:.1} {:.1}h{:.1}v{:.1}h{:.1}z", x - r, y - r, 2.0 * r, 2.0 * r, -2.0 * r)
+        }
+        MarkShape::Diamond => format!("M{x:.1} {:.1}l{r:.1} {r:.1}-{r:.1} {r:.1}-{r:.1}-{r:.1}z", y - r),
+        MarkShape::Cross => {
+            format!("M{:.1} {:.1}l{2:.1} {2:.1}m0-{2:.1}l-{2:.1} {2:.1}", x - r, y - r, 2.0 * r)
+        }
+        MarkShape::Bars => {
+            format!("M{:.1} {:.1}v{2:.1}m{3:.1}-{2:.1}v{2:.1}", x - r / 2.0, y - r, 2.0 * r, r)
+        }
+        MarkShape::Check => {
+            format!("M{:.1} {y:.1}l{:.1} {r:.1} {:.1}-{:.1}", x - r, r * 0.7, r * 1.3, 2.0 * r)
+        }
     }
 }
 
 /// Writes the three lines of the legend.
-fn key(out: &mut String, top: f64) {
+fn legend(out: &mut String, top: f64) {
     let lines = [say!("diagram-title-signs"), say!("diagram-title-letters"), say!("diagram-title-replies")]
         .map(String::from);
     for (n, text) in lines.iter().enumerate() {
@@ -210,19 +222,19 @@ fn key(out: &mut String, top: f64) {
     }
 }
 
-fn colour(colour: Colour) -> &'static str {
+fn colour(colour: DiagramColour) -> &'static str {
     const TERMS: [&str; 8] =
         ["#9aa9b4", "#56b4e9", "#e69f00", "#009e73", "#b8a800", "#0072b2", "#d55e00", "#cc79a7"];
     match colour {
-        Colour::Term(n) => TERMS[usize::from(n) % TERMS.len()],
-        Colour::OnTerm(5) => "#ffffff",
-        Colour::OnTerm(_) | Colour::Ink => "#12202b",
-        Colour::Soft => "#445867",
-        Colour::Faint => "#d5dee4",
-        Colour::Accent => "#075a9c",
-        Colour::Good => "#0b6b4a",
-        Colour::Bad => "#a32a00",
-        Colour::Warn => "#7a5200",
-        Colour::Ground => "#ffffff",
+        DiagramColour::Term(n) => TERMS[usize::from(n) % TERMS.len()],
+        DiagramColour::OnTerm(5) => "#ffffff",
+        DiagramColour::OnTerm(_) | DiagramColour::Ink => "#12202b",
+        DiagramColour::Soft => "#445867",
+        DiagramColour::Faint => "#d5dee4",
+        DiagramColour::Accent => "#075a9c",
+        DiagramColour::Good => "#0b6b4a",
+        DiagramColour::Bad => "#a32a00",
+        DiagramColour::Warn => "#7a5200",
+        DiagramColour::Ground => "#ffffff",
     }
 }

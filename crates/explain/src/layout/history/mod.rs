@@ -8,19 +8,22 @@ mod svg;
 
 pub use svg::{drawing, svg};
 
-use crate::check::imported_history::Account;
-use crate::check::linearizability::{Failure, Judgement, Verdict};
+use crate::check::imported_history::ImportedHistory;
+use crate::check::linearizability::{LinearizabilityFailure, LinearizabilityReport, LinearizabilityVerdict};
 use crate::collections::Set;
 use crate::i18n::say;
-use crate::kv::{Op, Output};
+use crate::kv::{KvOutput, Op};
 use crate::spelling::shortened_to;
+
+#[doc(hidden)]
+pub use crate::compat::layout_history::*;
 
 /// The most operations in one picture. More would be unreadable.
 pub const OPERATIONS_MAX: usize = 80;
 /// The number of ordered operations shown before a failure.
 const ORDER_MAX: usize = 50;
 /// The most operations shown that cannot be linearized.
-const NOWHERE_MAX: usize = 10;
+const UNORDERED_MAX: usize = 10;
 /// The most annotations shown.
 const BANDS_MAX: usize = 20;
 
@@ -32,12 +35,12 @@ const LETTER_PX: f64 = 6.8;
 /// The minimum distance between time labels.
 const TICK_PX: f64 = 100.0;
 /// The most characters in a bar's label, and in a client's name.
-const WORDS_MAX: usize = 30;
+const LABEL_MAX: usize = 30;
 const NAME_MAX: usize = 18;
 
 /// The status of an operation, which decides its bar's style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum OperationStatus {
     /// The operation returned.
     Returned,
     /// The operation never returned.
@@ -50,7 +53,7 @@ pub enum Look {
 
 /// An operation as a bar from call to return.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Bar {
+pub struct OperationBar {
     /// The x coordinate of the call.
     pub from: f64,
     /// The x coordinate of the return.
@@ -58,7 +61,7 @@ pub struct Bar {
     /// The y coordinate of the row's centre.
     pub y: f64,
     /// The operation's status.
-    pub look: Look,
+    pub look: OperationStatus,
     /// A short label with the request and its result.
     pub words: String,
     /// A full sentence for the tooltip.
@@ -67,7 +70,7 @@ pub struct Bar {
 
 /// The point at which an operation takes effect.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Point {
+pub struct LinearizationPoint {
     /// The x coordinate.
     pub x: f64,
     /// The y coordinate of the operation's row.
@@ -78,7 +81,7 @@ pub struct Point {
 
 /// An annotated interval of the history.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Band {
+pub struct AnnotationBand {
     /// The x coordinate of the start.
     pub from: f64,
     /// The x coordinate of the end.
@@ -91,7 +94,7 @@ pub struct Band {
 
 /// The layout of a client history, in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Picture {
+pub struct HistoryPicture {
     /// The total width.
     pub width: f64,
     /// The total height.
@@ -107,17 +110,17 @@ pub struct Picture {
     /// Each client's name and y coordinate.
     pub names: Vec<(String, f64)>,
     /// The operations.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<OperationBar>,
     /// The linearization points, in order.
-    pub points: Vec<Point>,
+    pub points: Vec<LinearizationPoint>,
     /// The annotations.
-    pub bands: Vec<Band>,
+    pub bands: Vec<AnnotationBand>,
     /// The x coordinate and text of each time label.
     pub ticks: Vec<(f64, String)>,
 }
 
 /// The operations to draw, as indexes into the history.
-struct Choice<'a> {
+struct SelectedOperations<'a> {
     operations: Vec<usize>,
     /// For each key, the shown part of its linearization order, and the number of operations before that
     /// part.
@@ -129,27 +132,27 @@ struct Choice<'a> {
 
 /// The start or end of a bar or an annotation, with its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Moment {
+enum AxisItem {
     Return(usize),
     Begin(usize),
     /// The call and return of an operation that took no time.
-    Flash(usize),
+    Instant(usize),
     Call(usize),
     End(usize),
 }
 
 /// Lays out a checked history. If it is not linearizable, only the failing key is shown.
 #[must_use]
-pub fn picture(account: &Account, judgement: &Judgement) -> Picture {
-    let choice = choose(account, judgement);
-    let mut layout = Layout::new(account, &choice);
+pub fn picture(account: &ImportedHistory, judgement: &LinearizabilityReport) -> HistoryPicture {
+    let choice = select_operations(account, judgement);
+    let mut layout = HistoryLayout::new(account, &choice);
     layout.place(&choice);
     let mut picture = layout.finish();
 
     let (verdict, reason) = match &judgement.verdict {
-        Verdict::Yes => ("yes", None),
-        Verdict::No(failure) => ("no", Some(account.sentence(failure))),
-        Verdict::Undecided => ("undecided", None),
+        LinearizabilityVerdict::Yes => ("yes", None),
+        LinearizabilityVerdict::No(failure) => ("no", Some(account.sentence(failure))),
+        LinearizabilityVerdict::Undecided => ("undecided", None),
     };
     picture.title = say!("history-picture-title", verdict).into();
     let shown = choice.operations.len();
@@ -160,24 +163,28 @@ pub fn picture(account: &Account, judgement: &Judgement) -> Picture {
     picture
 }
 
-fn choose<'a>(account: &Account, judgement: &'a Judgement) -> Choice<'a> {
+fn select_operations<'a>(
+    account: &ImportedHistory,
+    judgement: &'a LinearizabilityReport,
+) -> SelectedOperations<'a> {
     let operations = &account.history.0;
     let by_call = |mut places: Vec<usize>| {
         crate::collections::sort_by_key(&mut places, |at| (operations[*at].call_us, *at));
         places
     };
-    let Verdict::No(Failure { key, order, nowhere, .. }) = &judgement.verdict else {
+    let LinearizabilityVerdict::No(LinearizabilityFailure { key, order, nowhere, .. }) = &judgement.verdict
+    else {
         let mut places = by_call((0..operations.len()).collect());
         places.truncate(OPERATIONS_MAX);
         let shown = Set::from_iter(places.iter().copied());
         let shown_of = |order: &[usize]| order.iter().copied().filter(|at| shown.contains(at)).collect();
         let orders = judgement.keys.iter().map(|key| (shown_of(&key.order), 0)).collect();
-        return Choice { operations: places, orders, nowhere: &[], of: operations.len() };
+        return SelectedOperations { operations: places, orders, nowhere: &[], of: operations.len() };
     };
 
     let before = order.len().saturating_sub(ORDER_MAX);
     let tail = &order[before..];
-    let nowhere = &nowhere[..nowhere.len().min(NOWHERE_MAX)];
+    let nowhere = &nowhere[..nowhere.len().min(UNORDERED_MAX)];
     let mut shown = Set::from_iter(tail.iter().chain(nowhere).copied());
     let of_key = |at: &usize| operations[*at].op.key() == Some(key);
     let of_key: Vec<usize> = by_call((0..operations.len()).filter(of_key).collect());
@@ -195,46 +202,46 @@ fn choose<'a>(account: &Account, judgement: &'a Judgement) -> Choice<'a> {
 
     let of = of_key.len();
     let operations = of_key.into_iter().filter(|at| shown.contains(at)).collect();
-    Choice { operations, orders: vec![(tail.to_vec(), before)], nowhere, of }
+    SelectedOperations { operations, orders: vec![(tail.to_vec(), before)], nowhere, of }
 }
 
 /// Returns a short label for an operation and its result.
-fn brief(op: &Op, output: Option<String>) -> String {
+fn bar_label(op: &Op, output: Option<String>) -> String {
     let answer = match (op, output) {
         (Op::Get { .. } | Op::Cas { .. } | Op::Increment { .. }, Some(output)) => format!(" → {output}"),
         _ => String::new(),
     };
-    shortened_to(WORDS_MAX, format!("{}{answer}", op.as_typed()))
+    shortened_to(LABEL_MAX, format!("{}{answer}", op.as_typed()))
 }
 
 /// Assigns coordinates from left to right.
-struct Layout<'a> {
-    account: &'a Account,
+struct HistoryLayout<'a> {
+    account: &'a ImportedHistory,
     gutter: f64,
-    bars: Vec<Bar>,
+    bars: Vec<OperationBar>,
     clients: Vec<u32>,
-    points: Vec<(usize, Point)>,
+    points: Vec<(usize, LinearizationPoint)>,
     /// When annotations begin and end.
     bands: Vec<(u64, u64, String)>,
-    picture: Picture,
+    picture: HistoryPicture,
 }
 
-impl<'a> Layout<'a> {
-    fn new(account: &'a Account, choice: &Choice) -> Layout<'a> {
+impl<'a> HistoryLayout<'a> {
+    fn new(account: &'a ImportedHistory, choice: &SelectedOperations) -> HistoryLayout<'a> {
         let operations = choice.operations.iter().map(|at| &account.history.0[*at]);
         let bars = operations.clone().zip(&choice.operations).map(|(operation, at)| {
             let answer = operation.done.as_ref().map(|done| match &done.answer {
-                crate::check::history::Answer::Output(Output::Value(None)) => "∅".into(),
+                crate::check::history::OperationResult::Output(KvOutput::Value(None)) => "∅".into(),
                 answer => answer.to_string(),
             });
             let look = match choice.nowhere.iter().position(|other| other == at) {
-                Some(0) => Look::Stuck,
-                Some(_) => Look::Nowhere,
-                None if operation.done.is_some() => Look::Returned,
-                None => Look::Open,
+                Some(0) => OperationStatus::Stuck,
+                Some(_) => OperationStatus::Nowhere,
+                None if operation.done.is_some() => OperationStatus::Returned,
+                None => OperationStatus::Open,
             };
-            let words = brief(&operation.op, answer);
-            Bar { from: 0.0, to: 0.0, y: 0.0, look, words, about: account.told(operation) }
+            let words = bar_label(&operation.op, answer);
+            OperationBar { from: 0.0, to: 0.0, y: 0.0, look, words, about: account.describe(operation) }
         });
 
         let clients: Vec<u32> = operations.clone().map(|operation| operation.client).collect();
@@ -248,38 +255,38 @@ impl<'a> Layout<'a> {
         let seen =
             account.annotations.iter().filter(|note| note.to_us >= first_us && note.from_us <= last_us);
         let bands = seen.map(|note| {
-            let words = shortened_to(2 * WORDS_MAX, note.text.clone());
+            let words = shortened_to(2 * LABEL_MAX, note.text.clone());
             (note.from_us.max(first_us), note.to_us.min(last_us), words)
         });
 
-        Layout {
+        HistoryLayout {
             account,
             gutter: 20.0 + (LETTER_PX + 0.8) * longest as f64,
             bars: bars.collect(),
             clients,
             points: Vec::new(),
             bands: bands.take(BANDS_MAX).collect(),
-            picture: Picture::default(),
+            picture: HistoryPicture::default(),
         }
     }
 
     /// Sorts calls, returns and annotations by time. On a tie, returns come first, as in the checker.
-    fn moments(&self, choice: &Choice) -> Vec<(u64, Moment)> {
+    fn moments(&self, choice: &SelectedOperations) -> Vec<(u64, AxisItem)> {
         let mut moments = Vec::new();
         for (bar, at) in choice.operations.iter().enumerate() {
             let operation = &self.account.history.0[*at];
             match &operation.done {
                 Some(done) if done.at_us == operation.call_us => {
-                    moments.push((done.at_us, Moment::Flash(bar)))
+                    moments.push((done.at_us, AxisItem::Instant(bar)))
                 }
                 done => {
-                    moments.push((operation.call_us, Moment::Call(bar)));
-                    moments.extend(done.iter().map(|done| (done.at_us, Moment::Return(bar))));
+                    moments.push((operation.call_us, AxisItem::Call(bar)));
+                    moments.extend(done.iter().map(|done| (done.at_us, AxisItem::Return(bar))));
                 }
             }
         }
         for (band, (from_us, to_us, _)) in self.bands.iter().enumerate() {
-            moments.extend([(*from_us, Moment::Begin(band)), (*to_us, Moment::End(band))]);
+            moments.extend([(*from_us, AxisItem::Begin(band)), (*to_us, AxisItem::End(band))]);
         }
         crate::collections::sort(&mut moments);
         moments
@@ -287,10 +294,10 @@ impl<'a> Layout<'a> {
 
     /// Returns the linearization points to draw after each axis item. A point goes as early as its call and
     /// its predecessor allow.
-    fn effects(&self, choice: &Choice, moments: &[(u64, Moment)]) -> Vec<Vec<(usize, usize)>> {
+    fn effects(&self, choice: &SelectedOperations, moments: &[(u64, AxisItem)]) -> Vec<Vec<(usize, usize)>> {
         let mut called = vec![0; self.bars.len()];
         for (place, (_, moment)) in moments.iter().enumerate() {
-            if let Moment::Call(bar) | Moment::Flash(bar) = moment {
+            if let AxisItem::Call(bar) | AxisItem::Instant(bar) = moment {
                 called[*bar] = place;
             }
         }
@@ -307,7 +314,7 @@ impl<'a> Layout<'a> {
         effects
     }
 
-    fn place(&mut self, choice: &Choice) {
+    fn place(&mut self, choice: &SelectedOperations) {
         let moments = self.moments(choice);
         let effects = self.effects(choice, &moments);
         let (mut x, mut tick) = (self.gutter, f64::MIN);
@@ -317,11 +324,11 @@ impl<'a> Layout<'a> {
         for ((at_us, moment), effects) in moments.into_iter().zip(effects) {
             x += STEP_PX;
             match moment {
-                Moment::Begin(band) => bands[band].0 = x,
-                Moment::End(band) => bands[band].1 = x,
-                Moment::Call(bar) | Moment::Flash(bar) => self.bars[bar].from = x,
-                Moment::Return(bar) => {
-                    x = x.max(self.bars[bar].end_of_words());
+                AxisItem::Begin(band) => bands[band].0 = x,
+                AxisItem::End(band) => bands[band].1 = x,
+                AxisItem::Call(bar) | AxisItem::Instant(bar) => self.bars[bar].from = x,
+                AxisItem::Return(bar) => {
+                    x = x.max(self.bars[bar].label_end());
                     self.bars[bar].to = x;
                 }
             }
@@ -334,16 +341,16 @@ impl<'a> Layout<'a> {
             for (bar, number) in effects {
                 // With several keys, number the points in one merged order.
                 let number = if several { self.points.len() + 1 } else { number };
-                x += Point::width(number) + 4.0;
-                self.points.push((bar, Point { x, y: 0.0, number }));
+                x += LinearizationPoint::width(number) + 4.0;
+                self.points.push((bar, LinearizationPoint { x, y: 0.0, number }));
             }
-            if let Moment::Flash(bar) = moment {
-                x = (x + STEP_PX).max(self.bars[bar].end_of_words());
+            if let AxisItem::Instant(bar) = moment {
+                x = (x + STEP_PX).max(self.bars[bar].label_end());
                 self.bars[bar].to = x;
             }
         }
 
-        let ends = self.bars.iter().filter(|bar| bar.to == 0.0).map(Bar::end_of_words);
+        let ends = self.bars.iter().filter(|bar| bar.to == 0.0).map(OperationBar::label_end);
         let end = ends.fold(x + 2.0 * STEP_PX, f64::max);
         self.bars.iter_mut().filter(|bar| bar.to == 0.0).for_each(|bar| bar.to = end);
         self.picture.width = (end + 16.0).max(720.0);
@@ -363,13 +370,13 @@ impl<'a> Layout<'a> {
                 ends[lane] = end;
             }
             let (from, to, y) = (*from, to.max(from + 2.0), 14.0 + 15.0 * lane as f64);
-            self.picture.bands.push(Band { from, to, y, words: words.clone() });
+            self.picture.bands.push(AnnotationBand { from, to, y, words: words.clone() });
         }
         self.picture.top = 24.0 + 15.0 * ends.len() as f64;
     }
 
     /// Assigns rows. A client may need several, since an abandoned operation overlaps its later ones.
-    fn finish(mut self) -> Picture {
+    fn finish(mut self) -> HistoryPicture {
         let mut clients = self.clients.clone();
         // Client 0 means "unknown", and sorts last.
         crate::collections::sort_by_key(&mut clients, |client| client.wrapping_sub(1));
@@ -392,36 +399,39 @@ impl<'a> Layout<'a> {
         }
 
         self.picture.height = y;
-        self.picture.points =
-            self.points.iter().map(|(bar, point)| Point { y: self.bars[*bar].y, ..*point }).collect();
+        self.picture.points = self
+            .points
+            .iter()
+            .map(|(bar, point)| LinearizationPoint { y: self.bars[*bar].y, ..*point })
+            .collect();
         self.picture.bars = self.bars;
         self.picture
     }
 }
 
-impl Picture {
+impl HistoryPicture {
     /// Returns the x coordinate of the operation that cannot be linearized, if any.
     #[must_use]
     pub fn stuck_at(&self) -> Option<f64> {
-        self.bars.iter().find(|bar| bar.look == Look::Stuck).map(|bar| bar.from)
+        self.bars.iter().find(|bar| bar.look == OperationStatus::Stuck).map(|bar| bar.from)
     }
 }
 
-impl Point {
+impl LinearizationPoint {
     /// The width of the badge with this number.
     fn width(number: usize) -> f64 {
         8.0 + 8.0 * number.to_string().len() as f64
     }
 }
 
-impl Bar {
+impl OperationBar {
     /// Returns the x coordinate at which the label ends.
-    fn end_of_words(&self) -> f64 {
+    fn label_end(&self) -> f64 {
         self.from + LETTER_PX * self.words.chars().count() as f64 + 6.0
     }
 }
 
-fn name(account: &Account, client: u32) -> String {
+fn name(account: &ImportedHistory, client: u32) -> String {
     let name = account.client(client).unwrap_or_else(|| say!("history-picture-nobody").into());
     shortened_to(NAME_MAX, name)
 }

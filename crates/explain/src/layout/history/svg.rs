@@ -1,28 +1,28 @@
 //! Exports the picture of a client history as an SVG on white, for print and slides.
 
-use super::{Band, Bar, LETTER_PX, Look, Picture, Point};
+use super::{AnnotationBand, HistoryPicture, LETTER_PX, LinearizationPoint, OperationBar, OperationStatus};
 use crate::i18n::say;
-use crate::layout::markup::{escaped, line};
+use crate::layout::xml::{escaped, line};
 
 const INK: &str = "#12202b";
 const SOFT: &str = "#445867";
 const BAD: &str = "#a32a00";
 
 /// The height of the legend.
-const SIGNS_PX: f64 = 32.0;
+const LEGEND_PX: f64 = 32.0;
 /// The line height of the notes above the picture.
 const LINE_PX: f64 = 16.0;
 
 /// Renders a self-contained SVG file, with the title, the notes and a legend.
 #[must_use]
-pub fn svg(picture: &Picture) -> String {
+pub fn svg(picture: &HistoryPicture) -> String {
     let letters = ((picture.width - 24.0) / LETTER_PX) as usize;
     let lines: Vec<String> =
         picture.reason.iter().chain(&picture.notes).flat_map(|text| wrapped(text, letters)).collect();
     let above = 36.0 + LINE_PX * lines.len() as f64;
 
     let mut out = String::new();
-    begin(&mut out, picture, above + SIGNS_PX);
+    begin(&mut out, picture, above + LEGEND_PX);
     text(&mut out, 12.0, 22.0, r#"font-size="15" font-weight="bold""#, INK, &picture.title);
     for (n, words) in lines.iter().enumerate() {
         text(&mut out, 12.0, 42.0 + LINE_PX * n as f64, r#"font-size="12""#, INK, words);
@@ -38,7 +38,7 @@ pub fn svg(picture: &Picture) -> String {
 
 /// Renders only the rows, for callers that show the title and notes themselves.
 #[must_use]
-pub fn drawing(picture: &Picture) -> String {
+pub fn drawing(picture: &HistoryPicture) -> String {
     let mut out = String::new();
     begin(&mut out, picture, 8.0);
     rows(&mut out, picture);
@@ -47,7 +47,7 @@ pub fn drawing(picture: &Picture) -> String {
 }
 
 /// Writes the opening tag and the background, with `more` pixels of extra height.
-fn begin(out: &mut String, Picture { width, height, title, .. }: &Picture, more: f64) {
+fn begin(out: &mut String, HistoryPicture { width, height, title, .. }: &HistoryPicture, more: f64) {
     let height = height + more;
     line(
         out,
@@ -60,8 +60,8 @@ fn begin(out: &mut String, Picture { width, height, title, .. }: &Picture, more:
 }
 
 /// The times and the clients' rows.
-fn rows(out: &mut String, picture: &Picture) {
-    let Picture { height: bottom, top, .. } = picture;
+fn rows(out: &mut String, picture: &HistoryPicture) {
+    let HistoryPicture { height: bottom, top, .. } = picture;
     picture.bands.iter().for_each(|shown| band(out, shown, *bottom));
     for (x, words) in &picture.ticks {
         line(
@@ -101,7 +101,7 @@ fn text(out: &mut String, x: f64, y: f64, font: &str, colour: &str, words: &str)
     );
 }
 
-fn band(out: &mut String, Band { from, to, y, words }: &Band, bottom: f64) {
+fn band(out: &mut String, AnnotationBand { from, to, y, words }: &AnnotationBand, bottom: f64) {
     line(
         out,
         format_args!(
@@ -115,12 +115,12 @@ fn band(out: &mut String, Band { from, to, y, words }: &Band, bottom: f64) {
 }
 
 /// Writes an operation's bar, with its label above.
-fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
+fn bar(out: &mut String, OperationBar { from, to, y, look, words, about }: &OperationBar) {
     let (fill, stroke, width, dash) = match look {
-        Look::Returned => ("#dfe8ee", "#6f8392", 1.0, ""),
-        Look::Open => ("#ffffff", "#6f8392", 1.0, r#" stroke-dasharray="5 3""#),
-        Look::Nowhere => ("#fff3d6", "#7a5200", 1.5, ""),
-        Look::Stuck => ("#fbe0d8", BAD, 2.5, ""),
+        OperationStatus::Returned => ("#dfe8ee", "#6f8392", 1.0, ""),
+        OperationStatus::Open => ("#ffffff", "#6f8392", 1.0, r#" stroke-dasharray="5 3""#),
+        OperationStatus::Nowhere => ("#fff3d6", "#7a5200", 1.5, ""),
+        OperationStatus::Stuck => ("#fbe0d8", BAD, 2.5, ""),
     };
 
     line(out, format_args!("<g><title>{}</title>", escaped(about)));
@@ -133,10 +133,13 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
         ),
     );
 
-    let font =
-        if *look == Look::Stuck { r#"font-size="12" font-weight="bold""# } else { r#"font-size="12""# };
-    text(out, from + 1.0, y - 6.0, font, if *look == Look::Stuck { BAD } else { INK }, words);
-    if *look == Look::Stuck {
+    let font = if *look == OperationStatus::Stuck {
+        r#"font-size="12" font-weight="bold""#
+    } else {
+        r#"font-size="12""#
+    };
+    text(out, from + 1.0, y - 6.0, font, if *look == OperationStatus::Stuck { BAD } else { INK }, words);
+    if *look == OperationStatus::Stuck {
         let (x, y) = ((from + to) / 2.0, y + 6.0);
         line(
             out,
@@ -150,10 +153,10 @@ fn bar(out: &mut String, Bar { from, to, y, look, words, about }: &Bar) {
     out.push_str("</g>\n");
 }
 
-fn point(out: &mut String, Point { x, y, number }: &Point) {
+fn point(out: &mut String, LinearizationPoint { x, y, number }: &LinearizationPoint) {
     let y = y + 6.0;
     let digits = number.to_string();
-    let width = Point::width(*number);
+    let width = LinearizationPoint::width(*number);
     line(
         out,
         format_args!(

@@ -1,33 +1,33 @@
 //! Turns a series of elections into steps of the model.
 
-use super::constraints::Problem;
-use super::election_search::Election;
+use super::constraints::RunConstraints;
+use super::election_search::PlannedElection;
 use super::log_tree::{LogSet, at_most, members, only};
 use crate::raft::{RoleName, ServerId, Term};
-use crate::search::step::Gesture;
-use crate::sheet::run_builder::Steps;
-use crate::sim::notation::{Pattern, ServerPattern, Shorthand};
+use crate::search::step::SearchStep;
+use crate::sheet::run_builder::ModelRunBuilder;
+use crate::sim::notation::{ServerPattern, ServerShorthand, StatePattern};
 
 /// The highest term for which a run is built, since each term takes at least one step.
 const TERM_MAX: u64 = 1000;
 
 /// Plays the elections on the model, and returns the final state and the steps. Returns `None` unless that
 /// state matches `pattern`, so a returned run is always correct.
-pub(super) fn perform(
-    pattern: &Pattern,
-    problem: &Problem,
-    (elections, last_logs): &(Vec<(Election, Vec<LogSet>)>, Vec<LogSet>),
-) -> Option<(Vec<Shorthand>, Vec<Gesture>)> {
+pub(super) fn build_steps(
+    pattern: &StatePattern,
+    problem: &RunConstraints,
+    (elections, last_logs): &(Vec<(PlannedElection, Vec<LogSet>)>, Vec<LogSet>),
+) -> Option<(Vec<ServerShorthand>, Vec<SearchStep>)> {
     if pattern.highest_term().0 > TERM_MAX {
         return None;
     }
 
     let ids: Vec<ServerId> = pattern.servers.iter().map(|server| server.server).collect();
-    let mut steps = Steps::new(ids.len());
+    let mut steps = ModelRunBuilder::new(ids.len());
     for ((election, _), received) in elections.iter().zip(choose_deliveries(problem, elections, last_logs)?) {
         let leader = ids[election.leader];
         time_out_until(&mut steps, leader, election.term);
-        members(election.voters.into()).for_each(|voter| steps.ask(leader, ids[voter]));
+        members(election.voters.into()).for_each(|voter| steps.exchange_rpc(leader, ids[voter]));
 
         let length = |log: usize| problem.tree.logs[log].len();
         let followers = |length_sent: usize| {
@@ -40,24 +40,24 @@ pub(super) fn perform(
             if sent > length(election.before) {
                 steps.request(leader);
             }
-            followers(sent).try_for_each(|follower| steps.give_part(leader, follower, sent))?;
+            followers(sent).try_for_each(|follower| steps.replicate_prefix(leader, follower, sent))?;
         }
     }
 
-    pattern.servers.iter().for_each(|server| settle(&mut steps, server));
+    pattern.servers.iter().for_each(|server| reach_final_role(&mut steps, server));
     let state = |server: &ServerPattern| match server.role {
         Some(_) => steps.state(server.server),
-        None => Shorthand { role: None, commit: Default::default(), ..steps.state(server.server) },
+        None => ServerShorthand { role: None, commit: Default::default(), ..steps.state(server.server) },
     };
-    let states: Vec<Shorthand> = pattern.servers.iter().map(state).collect();
+    let states: Vec<ServerShorthand> = pattern.servers.iter().map(state).collect();
     pattern.fits(&states).then_some((states, steps.done))
 }
 
 /// Chooses, for each election, which server receives which log in that term. Works backwards from the final
 /// logs, so each log arrives as early as possible.
 fn choose_deliveries(
-    problem: &Problem,
-    elections: &[(Election, Vec<LogSet>)],
+    problem: &RunConstraints,
+    elections: &[(PlannedElection, Vec<LogSet>)],
     last_logs: &[LogSet],
 ) -> Option<Vec<Vec<(usize, usize)>>> {
     let mut deliveries = vec![Vec::new(); elections.len()];
@@ -79,17 +79,17 @@ fn choose_deliveries(
 
 /// Fires election timeouts until `server` is in `term`. A leader has no election timer, so it restarts first;
 /// in a cluster of one that is needed after each timeout.
-fn time_out_until(steps: &mut Steps, server: ServerId, term: Term) {
+fn time_out_until(steps: &mut ModelRunBuilder, server: ServerId, term: Term) {
     while steps.term(server) < term {
         if steps.role(server) == RoleName::Leader {
             steps.restart(server);
         }
-        steps.stand(server, term);
+        steps.time_out_until(server, term);
     }
 }
 
 /// Brings a server to the term and role that the user typed.
-fn settle(steps: &mut Steps, typed: &ServerPattern) {
+fn reach_final_role(steps: &mut ModelRunBuilder, typed: &ServerPattern) {
     let server = typed.server;
     let stands = typed.role == Some(RoleName::Candidate) && steps.role(server) != RoleName::Candidate;
     let now = steps.term(server);

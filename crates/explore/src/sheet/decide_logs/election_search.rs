@@ -1,7 +1,7 @@
 //! Searches for a series of elections that leads to given logs. It tries runs with the fewest empty terms
 //! first.
 
-use super::constraints::{Leadership, LedTerm, Problem};
+use super::constraints::{RequiredLeadership, RunConstraints, TermWithLeader};
 use super::log_tree::{LogSet, at_most, members, only};
 use crate::raft::Term;
 
@@ -12,26 +12,26 @@ const POSITION_COST: u64 = 100;
 
 /// How the search treats entries that were overwritten on all servers, and so appear in no final log.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Precision {
+pub(super) enum SearchPrecision {
     /// Assumes that there were no overwritten entries, so every result is a run of Raft.
     Strict,
     /// Allows every effect that overwritten entries could have had, so every run of Raft is a result. They
-    /// can shorten a log, and while they exist they make a log more up to date ([`Position::ranks`]). A
+    /// can shorten a log, and while they exist they make a log more up to date ([`StateAfterTerm::ranks`]). A
     /// leader may also lose entries that it sent before they were on its own disk (§10.2.1 of the
     /// dissertation).
     Lenient,
 }
 
 /// A set of servers, a bit for each.
-pub(super) type Servers = u16;
+pub(super) type ServerBits = u16;
 
 /// A successful election, and the entries that its winner appends.
 #[derive(Clone, Copy)]
-pub(super) struct Election {
+pub(super) struct PlannedElection {
     pub(super) term: Term,
     pub(super) leader: usize,
     /// The other servers that vote for the leader.
-    pub(super) voters: Servers,
+    pub(super) voters: ServerBits,
     /// The leader's log at its election, and at the end of the term.
     pub(super) before: usize,
     pub(super) whole: usize,
@@ -39,52 +39,52 @@ pub(super) struct Election {
 
 /// The cluster after a term.
 #[derive(Clone)]
-pub(super) struct Position {
+pub(super) struct StateAfterTerm {
     term: Term,
-    /// How many of [`Problem::terms`] have had their leader.
+    /// How many of [`RunConstraints::terms`] have had their leader.
     pub(super) passed: usize,
     /// The logs that each server may have.
     pub(super) logs: Vec<LogSet>,
     /// The servers that must end as leaders of an unspecified term, and have won their final election.
-    pub(super) settled: Servers,
+    pub(super) settled: ServerBits,
     /// For each log, the most up-to-date log whose holder may vote for it, thanks to later entries that were
     /// since overwritten. Empty in a strict search.
     ranks: Vec<u8>,
 }
 
-pub(super) enum Outcome {
+pub(super) enum ElectionSearchResult {
     /// The elections in order, each with the servers' possible logs before it; and their possible logs at the
     /// end.
-    Found((Vec<(Election, Vec<LogSet>)>, Vec<LogSet>)),
+    Found((Vec<(PlannedElection, Vec<LogSet>)>, Vec<LogSet>)),
     /// The target is unreachable. Holds the state that came closest.
-    Exhausted(Position),
+    Exhausted(StateAfterTerm),
     OverBudget,
 }
 
-struct Visit {
-    position: Position,
+struct VisitedState {
+    position: StateAfterTerm,
     /// The index of the previous state, and the election that led from it to this one.
-    origin: Option<(usize, Election)>,
+    origin: Option<(usize, PlannedElection)>,
 }
 
-struct Explorer<'a> {
-    problem: &'a Problem<'a>,
-    precision: Precision,
-    visits: Vec<Visit>,
-    /// For each value of [`Position::passed`], the indexes of the states that no other state covers.
+struct ElectionSearch<'a> {
+    problem: &'a RunConstraints<'a>,
+    precision: SearchPrecision,
+    visits: Vec<VisitedState>,
+    /// For each value of [`StateAfterTerm::passed`], the indexes of the states that no other state covers.
     best: Vec<Vec<usize>>,
     spent: u64,
 }
 
-pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
+pub(super) fn search_elections(problem: &RunConstraints, precision: SearchPrecision) -> ElectionSearchResult {
     let ranks = match precision {
-        Precision::Strict => Vec::new(),
-        Precision::Lenient => (0..problem.tree.logs.len() as u8).collect(),
+        SearchPrecision::Strict => Vec::new(),
+        SearchPrecision::Lenient => (0..problem.tree.logs.len() as u8).collect(),
     };
     let logs = vec![only(0); problem.servers.len()];
-    let position = Position { term: Term(0), passed: 0, logs, settled: 0, ranks };
+    let position = StateAfterTerm { term: Term(0), passed: 0, logs, settled: 0, ranks };
     let best = vec![Vec::new(); problem.terms.len() + 1];
-    let mut explorer = Explorer { problem, precision, visits: Vec::new(), best, spent: 0 };
+    let mut explorer = ElectionSearch { problem, precision, visits: Vec::new(), best, spent: 0 };
     let mut stack: Vec<usize> = explorer.record(position, None).into_iter().collect();
 
     // Each round takes the states of the previous round, and adds one term without entries.
@@ -97,14 +97,14 @@ pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
             round.push(visit);
             stack.extend(explorer.expand(visit, true).into_iter().rev());
             if explorer.spent > COMPARISONS_MAX {
-                return Outcome::OverBudget;
+                return ElectionSearchResult::OverBudget;
             }
         }
 
         for visit in std::mem::take(&mut round) {
             stack.extend(explorer.expand(visit, false));
             if explorer.spent > COMPARISONS_MAX {
-                return Outcome::OverBudget;
+                return ElectionSearchResult::OverBudget;
             }
         }
         crate::collections::sort_by_key(&mut stack, |visit| explorer.visits[*visit].position.passed);
@@ -112,12 +112,12 @@ pub(super) fn explore(problem: &Problem, precision: Precision) -> Outcome {
 
     let positions = explorer.visits.iter().map(|visit| &visit.position);
     let closest = positions.min_by_key(|position| explorer.shortfall(position));
-    closest.cloned().map_or(Outcome::OverBudget, Outcome::Exhausted)
+    closest.cloned().map_or(ElectionSearchResult::OverBudget, ElectionSearchResult::Exhausted)
 }
 
-impl Position {
+impl StateAfterTerm {
     /// Returns whether every state that is reachable from `other` is also reachable from `self`.
-    fn covers(&self, other: &Position) -> bool {
+    fn covers(&self, other: &StateAfterTerm) -> bool {
         self.logs.iter().zip(&other.logs).all(|(own, other)| other & !own == 0)
             && self.term <= other.term
             && self.settled == other.settled
@@ -125,35 +125,39 @@ impl Position {
     }
 
     /// Returns whether `server` meets the constraints on its final state.
-    pub(super) fn satisfies(&self, problem: &Problem, server: usize) -> bool {
+    pub(super) fn satisfies(&self, problem: &RunConstraints, server: usize) -> bool {
         let demand = problem.servers[server];
         self.logs[server] & demand.logs != 0
-            && (demand.leads != Leadership::InAnyTerm || self.settled & 1 << server != 0)
+            && (demand.leads != RequiredLeadership::InAnyTerm || self.settled & 1 << server != 0)
     }
 }
 
-impl Explorer<'_> {
+impl ElectionSearch<'_> {
     fn servers(&self) -> std::ops::Range<usize> {
         0..self.problem.servers.len()
     }
 
     /// Returns how many required terms still need a leader, and how many servers do not yet meet their
     /// constraints.
-    fn shortfall(&self, position: &Position) -> (usize, usize) {
+    fn shortfall(&self, position: &StateAfterTerm) -> (usize, usize) {
         let unsatisfied = self.servers().filter(|server| !position.satisfies(self.problem, *server));
         (self.problem.terms.len() - position.passed, unsatisfied.count())
     }
 
-    fn path_to(&self, visit: usize) -> Outcome {
+    fn path_to(&self, visit: usize) -> ElectionSearchResult {
         let origins = std::iter::successors(self.visits[visit].origin, |(from, _)| self.visits[*from].origin);
         let mut path: Vec<_> =
             origins.map(|(from, election)| (election, self.visits[from].position.logs.clone())).collect();
         path.reverse();
-        Outcome::Found((path, self.visits[visit].position.logs.clone()))
+        ElectionSearchResult::Found((path, self.visits[visit].position.logs.clone()))
     }
 
     /// Stores a state and returns its index, or `None` if a known state covers it.
-    fn record(&mut self, position: Position, origin: Option<(usize, Election)>) -> Option<usize> {
+    fn record(
+        &mut self,
+        position: StateAfterTerm,
+        origin: Option<(usize, PlannedElection)>,
+    ) -> Option<usize> {
         let visits = &self.visits;
         let best = &mut self.best[position.passed];
         let known = best.iter().rev().position(|known| visits[*known].position.covers(&position));
@@ -164,7 +168,7 @@ impl Explorer<'_> {
 
         best.retain(|known| !position.covers(&visits[*known].position));
         best.push(visits.len());
-        self.visits.push(Visit { position, origin });
+        self.visits.push(VisitedState { position, origin });
         Some(self.visits.len() - 1)
     }
 
@@ -175,7 +179,7 @@ impl Explorer<'_> {
         let required = self.problem.terms.get(from.passed).copied();
         let led = match is_required {
             true => required,
-            false => Some(LedTerm { term: from.term.next(), leader: None, logs: None })
+            false => Some(TermWithLeader { term: from.term.next(), leader: None, logs: None })
                 .filter(|free| required.is_none_or(|required| free.term < required.term)),
         };
         let Some(led) = led else { return Vec::new() };
@@ -183,10 +187,14 @@ impl Explorer<'_> {
         let mut found = Vec::new();
         for election in self.elections(&from, led) {
             self.spent += POSITION_COST;
-            let position =
-                Position { passed: from.passed + usize::from(is_required), ..self.after(&from, election) };
-            for position in [self.settle(&position, election), Some(position)].into_iter().flatten() {
-                if self.has_future(&position) {
+            let position = StateAfterTerm {
+                passed: from.passed + usize::from(is_required),
+                ..self.apply_election(&from, election)
+            };
+            for position in
+                [self.with_final_leader(&position, election), Some(position)].into_iter().flatten()
+            {
+                if self.can_still_succeed(&position) {
                     found.extend(self.record(position, Some((visit, election))));
                 }
             }
@@ -194,13 +202,13 @@ impl Explorer<'_> {
         found
     }
 
-    fn takes_part(&self, position: &Position, server: usize, term: Term) -> bool {
+    fn takes_part(&self, position: &StateAfterTerm, server: usize, term: Term) -> bool {
         term <= self.problem.servers[server].last_term && position.settled & 1 << server == 0
     }
 
     /// Returns the logs whose holders would vote for a candidate with the log `before`. Overwritten entries
     /// help only a leader that leaves no entries of its own.
-    fn supporters(&self, position: &Position, before: usize, whole: usize) -> LogSet {
+    fn supporters(&self, position: &StateAfterTerm, before: usize, whole: usize) -> LogSet {
         match position.ranks.get(before) {
             Some(&rank) if before == whole => at_most(rank.into()),
             _ => at_most(before),
@@ -209,8 +217,8 @@ impl Explorer<'_> {
 
     /// Returns every possible election for a term. Leaders that keep their log come first, as they give the
     /// simplest runs.
-    fn elections(&self, position: &Position, led: LedTerm) -> Vec<Election> {
-        let LedTerm { term, leader, logs } = led;
+    fn elections(&self, position: &StateAfterTerm, led: TermWithLeader) -> Vec<PlannedElection> {
+        let TermWithLeader { term, leader, logs } = led;
         let mut all = Vec::new();
         let candidates = self.servers().filter(|server| leader.is_none_or(|leader| leader == *server));
         for leader in candidates.filter(|server| self.takes_part(position, *server, term)) {
@@ -218,8 +226,10 @@ impl Explorer<'_> {
                 members(position.logs[leader] & logs.map_or(LogSet::MAX, |(before, _)| only(before)))
             {
                 let whole = logs.map_or(before, |(_, whole)| whole);
-                let election = Election { term, leader, voters: 0, before, whole };
-                all.extend(self.majorities(position, election).map(|voters| Election { voters, ..election }));
+                let election = PlannedElection { term, leader, voters: 0, before, whole };
+                all.extend(
+                    self.majorities(position, election).map(|voters| PlannedElection { voters, ..election }),
+                );
             }
         }
 
@@ -231,7 +241,11 @@ impl Explorer<'_> {
 
     /// Returns the sets of voters that can elect this leader. A vote that rules out none of the voter's
     /// possible logs is always taken, and among interchangeable servers the first ones vote.
-    fn majorities(&self, position: &Position, election: Election) -> impl Iterator<Item = Servers> {
+    fn majorities(
+        &self,
+        position: &StateAfterTerm,
+        election: PlannedElection,
+    ) -> impl Iterator<Item = ServerBits> {
         let supporters = self.supporters(position, election.before, election.whole);
         let able: Vec<usize> = self
             .servers()
@@ -242,7 +256,7 @@ impl Explorer<'_> {
             able.into_iter().partition(|server| position.logs[*server] & !supporters == 0);
 
         let needed = self.problem.majority - 1;
-        let mut sets: Vec<Servers> = vec![free.iter().take(needed).map(|server| 1 << server).sum()];
+        let mut sets: Vec<ServerBits> = vec![free.iter().take(needed).map(|server| 1 << server).sum()];
         for (at, &server) in costly.iter().enumerate() {
             let kind = |server: usize| (position.logs[server], self.problem.servers[server]);
             let twin = costly[..at].iter().rfind(|other| kind(**other) == kind(server));
@@ -256,10 +270,10 @@ impl Explorer<'_> {
         sets.into_iter().filter(move |set| set.count_ones() as usize == needed)
     }
 
-    fn after(&self, from: &Position, election: Election) -> Position {
-        let Election { term, leader, voters, before, whole } = election;
+    fn apply_election(&self, from: &StateAfterTerm, election: PlannedElection) -> StateAfterTerm {
+        let PlannedElection { term, leader, voters, before, whole } = election;
         let tree = &self.problem.tree;
-        let is_lenient = self.precision == Precision::Lenient;
+        let is_lenient = self.precision == SearchPrecision::Lenient;
         let supporters = self.supporters(from, before, whole);
 
         let logs_of = |server: usize| {
@@ -279,32 +293,38 @@ impl Explorer<'_> {
         {
             *rank = tree.until(term).ilog2() as u8;
         }
-        Position { term, logs: self.servers().map(logs_of).collect(), ranks, ..*from }
+        StateAfterTerm { term, logs: self.servers().map(logs_of).collect(), ranks, ..*from }
     }
 
     /// Returns the state in which the winner stays the leader until the end, if it must lead an unspecified
     /// term.
-    fn settle(&self, position: &Position, election: Election) -> Option<Position> {
+    fn with_final_leader(
+        &self,
+        position: &StateAfterTerm,
+        election: PlannedElection,
+    ) -> Option<StateAfterTerm> {
         let demand = self.problem.servers[election.leader];
-        (demand.leads == Leadership::InAnyTerm && demand.logs & only(election.whole) != 0)
-            .then(|| Position { settled: position.settled | 1 << election.leader, ..position.clone() })
+        (demand.leads == RequiredLeadership::InAnyTerm && demand.logs & only(election.whole) != 0)
+            .then(|| StateAfterTerm { settled: position.settled | 1 << election.leader, ..position.clone() })
     }
 
     /// Returns `false` if a server can no longer get its final log, or if required entries are lost.
-    fn has_future(&self, position: &Position) -> bool {
+    fn can_still_succeed(&self, position: &StateAfterTerm) -> bool {
         let is_stuck = |server: usize| {
             !self.takes_part(position, server, position.term.next())
                 && !position.satisfies(self.problem, server)
         };
         let tree = &self.problem.tree;
         let leaves: Vec<usize> = tree.leaves(tree.until(position.term)).collect();
-        !self.servers().any(is_stuck) && self.has_keepers(position, &leaves, 0)
+        !self.servers().any(is_stuck) && self.has_distinct_holders(position, &leaves, 0)
     }
 
     /// Returns whether each log in `leaves` can be assigned to a different server that is not in `taken`.
-    fn has_keepers(&self, position: &Position, leaves: &[usize], taken: Servers) -> bool {
+    fn has_distinct_holders(&self, position: &StateAfterTerm, leaves: &[usize], taken: ServerBits) -> bool {
         let [leaf, rest @ ..] = leaves else { return true };
         let has = |server: &usize| taken & 1 << server == 0 && position.logs[*server] & only(*leaf) != 0;
-        self.servers().filter(has).any(|server| self.has_keepers(position, rest, taken | 1 << server))
+        self.servers()
+            .filter(has)
+            .any(|server| self.has_distinct_holders(position, rest, taken | 1 << server))
     }
 }

@@ -43,7 +43,7 @@ impl<'a> LogTree<'a> {
     }
 
     /// Returns the index of a log that is in the tree.
-    pub(super) fn place(&self, log: &[Term]) -> usize {
+    pub(super) fn index_of(&self, log: &[Term]) -> usize {
         self.logs.iter().position(|known| *known == log).unwrap_or_default()
     }
 

@@ -9,7 +9,7 @@
 //! server may have, and a vote narrows that set.
 //!
 //! Entries that were overwritten on all servers do not appear in the typed logs, and there may have been any
-//! number of them. So there are two searches ([`Precision`]). The strict one assumes no such entries, and its
+//! number of them. So there are two searches ([`SearchPrecision`]). The strict one assumes no such entries, and its
 //! "yes" is a run. The lenient one allows every effect that they could have, and its "no" is a proof.
 
 mod build_run;
@@ -18,37 +18,39 @@ mod election_search;
 mod log_tree;
 mod objections;
 
-use crate::search::step::Gesture;
-use crate::sim::notation::{Objection, Pattern, Shorthand};
-use constraints::Problem;
-use election_search::{Outcome, Precision, explore};
+use crate::search::step::SearchStep;
+use crate::sim::notation::{ServerShorthand, StatePattern, UnreachableReason};
+use constraints::RunConstraints;
+use election_search::{ElectionSearchResult, SearchPrecision, search_elections};
 
 /// Whether a state can occur.
-pub(super) enum Decision {
+pub(super) enum ReachabilityVerdict {
     /// A state that matches the pattern, and the steps that lead to it.
-    Reached(Vec<Shorthand>, Vec<Gesture>),
-    Impossible(Objection),
+    Reached(Vec<ServerShorthand>, Vec<SearchStep>),
+    Impossible(UnreachableReason),
     /// The logs may be reachable, but no run was found that matches the rest of the pattern; or the search
     /// hit a limit.
-    Open,
+    Undecided,
 }
 
-/// Decides whether `pattern` is reachable. [`Pattern::objections`] must be empty.
-pub(super) fn decide(pattern: &Pattern) -> Decision {
-    let Some(problem) = Problem::new(pattern) else { return Decision::Open };
+/// Decides whether `pattern` is reachable. [`StatePattern::objections`] must be empty.
+pub(super) fn decide(pattern: &StatePattern) -> ReachabilityVerdict {
+    let Some(problem) = RunConstraints::new(pattern) else { return ReachabilityVerdict::Undecided };
     if let Some(objection) = objections::too_few_voters(&problem) {
-        return Decision::Impossible(objection);
+        return ReachabilityVerdict::Impossible(objection);
     }
 
-    if let Outcome::Found(elections) = explore(&problem, Precision::Strict) {
-        let reached = build_run::perform(pattern, &problem, &elections);
-        return reached.map_or(Decision::Open, |(state, steps)| Decision::Reached(state, steps));
+    if let ElectionSearchResult::Found(elections) = search_elections(&problem, SearchPrecision::Strict) {
+        let reached = build_run::build_steps(pattern, &problem, &elections);
+        return reached.map_or(ReachabilityVerdict::Undecided, |(state, steps)| {
+            ReachabilityVerdict::Reached(state, steps)
+        });
     }
 
-    match explore(&problem, Precision::Lenient) {
-        Outcome::Exhausted(furthest) => {
-            Decision::Impossible(objections::explain(pattern, &problem, &furthest))
+    match search_elections(&problem, SearchPrecision::Lenient) {
+        ElectionSearchResult::Exhausted(furthest) => {
+            ReachabilityVerdict::Impossible(objections::explain_failure(pattern, &problem, &furthest))
         }
-        Outcome::Found(_) | Outcome::OverBudget => Decision::Open,
+        ElectionSearchResult::Found(_) | ElectionSearchResult::OverBudget => ReachabilityVerdict::Undecided,
     }
 }

@@ -1,20 +1,24 @@
 //! Explains why no series of elections leads to the logs that the user typed.
 
-use super::constraints::{LedTerm, Problem};
-use super::election_search::Position;
-use crate::i18n::{Arg, Said, all, say};
+use super::constraints::{RunConstraints, TermWithLeader};
+use super::election_search::StateAfterTerm;
+use crate::i18n::{LocalizedText, TextArgument, all, say};
 use crate::raft::{ServerSet, Term};
-use crate::sim::notation::{Objection, Pattern};
+use crate::sim::notation::{StatePattern, UnreachableReason};
 
 const ELECTION_RESTRICTION: &str = "§5.4.1";
 
-fn majority(problem: &Problem) -> Said {
+fn describe_majority(problem: &RunConstraints) -> LocalizedText {
     say!("error-majority", majority = problem.majority, servers = problem.servers.len())
 }
 
 /// Explains a failed search from `closest`, the state that came nearest to the target.
-pub(super) fn explain(pattern: &Pattern, problem: &Problem, closest: &Position) -> Objection {
-    let most = majority(problem);
+pub(super) fn explain_failure(
+    pattern: &StatePattern,
+    problem: &RunConstraints,
+    closest: &StateAfterTerm,
+) -> UnreachableReason {
+    let most = describe_majority(problem);
     let why = match problem.terms.get(closest.passed) {
         Some(led) => {
             let led = match led.leader {
@@ -31,30 +35,30 @@ pub(super) fn explain(pattern: &Pattern, problem: &Problem, closest: &Position) 
             say!("state-no-delivery", who, most)
         }
     };
-    Objection { why, section: ELECTION_RESTRICTION }
+    UnreachableReason { why, section: ELECTION_RESTRICTION }
 }
 
 /// Checks the most common objection, which needs no search: too many servers had a more up-to-date log than
 /// some term's leader, so it cannot have won. Entries are only copied, so a log that exists at the end was on
 /// some server ever since it was written.
-pub(super) fn too_few_voters(problem: &Problem) -> Option<Objection> {
+pub(super) fn too_few_voters(problem: &RunConstraints) -> Option<UnreachableReason> {
     let why = problem.terms.iter().find_map(|led| count_voters(problem, *led))?;
-    Some(Objection { why, section: ELECTION_RESTRICTION })
+    Some(UnreachableReason { why, section: ELECTION_RESTRICTION })
 }
 
-fn count_voters(problem: &Problem, led: LedTerm) -> Option<Said> {
+fn count_voters(problem: &RunConstraints, led: TermWithLeader) -> Option<LocalizedText> {
     let (tree, (before, _)) = (&problem.tree, led.logs?);
     let newer: Vec<usize> =
         tree.leaves(tree.until(Term(led.term.0 - 1))).filter(|log| *log > before).collect();
     (problem.servers.len().saturating_sub(newer.len()) < problem.majority).then(|| {
         let count = newer.len();
-        let logs = all(newer.iter().map(|log| show(tree.logs[*log])));
+        let logs = all(newer.iter().map(|log| format_log(tree.logs[*log])));
         let led = say!("error-term-was-led", term = led.term);
-        let log = show(tree.logs[before]);
-        say!("state-kept-newer", led, log, most = majority(problem), count, logs)
+        let log = format_log(tree.logs[before]);
+        say!("state-kept-newer", led, log, most = describe_majority(problem), count, logs)
     })
 }
 
-fn show(log: &[Term]) -> Arg {
+fn format_log(log: &[Term]) -> TextArgument {
     format!("[{}]", log.iter().map(Term::to_string).collect::<Vec<_>>().join(" ")).into()
 }

@@ -2,8 +2,8 @@
 //! also accepts JSON, by treating commas as white space and skipping colons.
 
 use crate::collections;
-use crate::i18n::{Said, say};
-use crate::import::clock::moment;
+use crate::i18n::{LocalizedText, say};
+use crate::import::timestamps::parse_timestamp;
 use std::borrow::Cow;
 
 /// The maximum nesting depth, which bounds the parser's recursion.
@@ -11,7 +11,7 @@ const DEPTH_MAX: usize = 32;
 
 /// A parsed EDN value.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Value<'a> {
+pub(super) enum EdnValue<'a> {
     Nil,
     /// A number, a symbol, true or false, as it is written.
     Word(&'a str),
@@ -21,32 +21,32 @@ pub(super) enum Value<'a> {
     /// A character, or its name.
     Character(&'a str),
     /// A list or a vector, which are equal if their elements are.
-    List(Vec<Value<'a>>),
-    Set(Vec<Value<'a>>),
-    Map(Vec<(Value<'a>, Value<'a>)>),
-    Tagged(&'a str, Box<Value<'a>>),
+    List(Vec<EdnValue<'a>>),
+    Set(Vec<EdnValue<'a>>),
+    Map(Vec<(EdnValue<'a>, EdnValue<'a>)>),
+    Tagged(&'a str, Box<EdnValue<'a>>),
 }
 
-impl<'a> Value<'a> {
+impl<'a> EdnValue<'a> {
     /// Returns the text of a symbol, number, keyword or string.
     pub(super) fn name(&self) -> Option<&str> {
         match self {
-            Value::Word(name) | Value::Keyword(name) => Some(name),
-            Value::Text(text) => Some(text),
+            EdnValue::Word(name) | EdnValue::Keyword(name) => Some(name),
+            EdnValue::Text(text) => Some(text),
             _ => None,
         }
     }
 
     pub(super) fn number(&self) -> Option<i64> {
         match self {
-            Value::Word(word) => word.trim_end_matches('N').parse().ok(),
+            EdnValue::Word(word) => word.trim_end_matches('N').parse().ok(),
             _ => None,
         }
     }
 
     /// Returns both elements of a list of length two.
-    pub(super) fn pair(&self) -> Option<(&Value<'a>, &Value<'a>)> {
-        if let Value::List(values) = self
+    pub(super) fn pair(&self) -> Option<(&EdnValue<'a>, &EdnValue<'a>)> {
+        if let EdnValue::List(values) = self
             && let [first, second] = &values[..]
         {
             Some((first, second))
@@ -59,8 +59,8 @@ impl<'a> Value<'a> {
     /// and nil is `None`.
     pub(super) fn canonical(&self) -> Option<String> {
         match self {
-            Value::Nil => None,
-            Value::Text(text) => Some(format!("\"{text}\"")),
+            EdnValue::Nil => None,
+            EdnValue::Text(text) => Some(format!("\"{text}\"")),
             other => Some(other.nested()),
         }
     }
@@ -72,49 +72,49 @@ impl<'a> Value<'a> {
             all
         };
         match self {
-            Value::Nil => "nil".into(),
-            Value::Word(word) => canonical_number(word).unwrap_or_else(|| (*word).into()),
-            Value::Keyword(name) => format!(":{name}"),
-            Value::Text(text) => format!("{text:?}"),
-            Value::Character(name) => format!(
+            EdnValue::Nil => "nil".into(),
+            EdnValue::Word(word) => canonical_number(word).unwrap_or_else(|| (*word).into()),
+            EdnValue::Keyword(name) => format!(":{name}"),
+            EdnValue::Text(text) => format!("{text:?}"),
+            EdnValue::Character(name) => format!(
                 "\\{}",
                 character(name).map_or((*name).into(), |letter| letter.escape_debug().to_string())
             ),
-            Value::List(values) => {
-                format!("[{}]", values.iter().map(Value::nested).collect::<Vec<_>>().join(" "))
+            EdnValue::List(values) => {
+                format!("[{}]", values.iter().map(EdnValue::nested).collect::<Vec<_>>().join(" "))
             }
-            Value::Set(values) => {
-                format!("#{{{}}}", sorted(values.iter().map(Value::nested).collect()).join(" "))
+            EdnValue::Set(values) => {
+                format!("#{{{}}}", sorted(values.iter().map(EdnValue::nested).collect()).join(" "))
             }
-            Value::Map(pairs) => {
+            EdnValue::Map(pairs) => {
                 let pairs = pairs.iter().map(|(key, value)| format!("{} {}", key.nested(), value.nested()));
                 format!("{{{}}}", sorted(pairs.collect()).join(", "))
             }
-            Value::Tagged("uuid", id) => format!("#uuid {}", id.nested().to_lowercase()),
-            Value::Tagged("inst", time) if let Some(us) = time.name().and_then(moment) => {
+            EdnValue::Tagged("uuid", id) => format!("#uuid {}", id.nested().to_lowercase()),
+            EdnValue::Tagged("inst", time) if let Some(us) = time.name().and_then(parse_timestamp) => {
                 format!("#inst {us}")
             }
-            Value::Tagged(tag, value) => format!("#{tag} {}", value.nested()),
+            EdnValue::Tagged(tag, value) => format!("#{tag} {}", value.nested()),
         }
     }
 
     /// The keys and values of a map or a record.
-    pub(super) fn fields(&self) -> &[(Value<'a>, Value<'a>)] {
+    pub(super) fn fields(&self) -> &[(EdnValue<'a>, EdnValue<'a>)] {
         match self {
-            Value::Map(pairs) => pairs,
-            Value::Tagged(_, record) => record.fields(),
+            EdnValue::Map(pairs) => pairs,
+            EdnValue::Tagged(_, record) => record.fields(),
             _ => &[],
         }
     }
 
     /// Looks up a map's key, which may be a keyword or a string.
-    pub(super) fn get(&self, key: &str) -> Option<&Value<'a>> {
+    pub(super) fn get(&self, key: &str) -> Option<&EdnValue<'a>> {
         self.fields().iter().find(|(name, _)| name.name() == Some(key)).map(|(_, value)| value)
     }
 }
 
 /// Strips a string's quotes or a keyword's colon from a canonical form.
-pub(super) fn plain(canonical: &str) -> &str {
+pub(super) fn unquoted(canonical: &str) -> &str {
     let text = canonical.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
     text.or(canonical.strip_prefix(':')).unwrap_or(canonical)
 }
@@ -150,14 +150,14 @@ fn character(name: &str) -> Option<char> {
 
 /// Parses a text into a stream of EDN values.
 #[derive(Clone, Debug)]
-pub(super) struct Reader<'a> {
+pub(super) struct EdnParser<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl<'a> Reader<'a> {
-    pub(super) fn new(text: &'a str) -> Reader<'a> {
-        Reader { text, at: 0 }
+impl<'a> EdnParser<'a> {
+    pub(super) fn new(text: &'a str) -> EdnParser<'a> {
+        EdnParser { text, at: 0 }
     }
 
     /// Returns the current line number, counted from 1.
@@ -185,7 +185,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Like [`Self::peek`], but also skips the values that `#_` discards.
-    fn peek_kept(&mut self, depth: usize) -> Result<Option<char>, Said> {
+    fn peek_past_discards(&mut self, depth: usize) -> Result<Option<char>, LocalizedText> {
         while self.peek() == Some('#') && self.rest().starts_with("#_") {
             self.at += 2;
             self.value(depth + 1)?;
@@ -194,32 +194,32 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses the next top-level value, or returns `None` at the end.
-    pub(super) fn next(&mut self) -> Result<Option<Value<'a>>, Said> {
+    pub(super) fn next(&mut self) -> Result<Option<EdnValue<'a>>, LocalizedText> {
         // Ignore brackets around the whole history.
-        while let Some('[' | '(' | ']' | ')') = self.peek_kept(0)? {
+        while let Some('[' | '(' | ']' | ')') = self.peek_past_discards(0)? {
             self.at += 1;
         }
         self.peek().map(|_| self.value(0)).transpose()
     }
 
     /// Parses the next value, treating a list as one value. Returns `None` on an error.
-    pub(super) fn first(&mut self) -> Option<Value<'a>> {
+    pub(super) fn first(&mut self) -> Option<EdnValue<'a>> {
         self.value(0).ok()
     }
 
-    fn value(&mut self, depth: usize) -> Result<Value<'a>, Said> {
+    fn value(&mut self, depth: usize) -> Result<EdnValue<'a>, LocalizedText> {
         if depth > DEPTH_MAX {
             return Err(say!("history-edn-deep", most = DEPTH_MAX));
         }
 
-        let Some(next) = self.peek_kept(depth)? else { return Err(say!("history-edn-end")) };
+        let Some(next) = self.peek_past_discards(depth)? else { return Err(say!("history-edn-end")) };
         self.at += next.len_utf8();
         match next {
-            '[' => self.list(']', depth).map(Value::List),
-            '(' => self.list(')', depth).map(Value::List),
+            '[' => self.list(']', depth).map(EdnValue::List),
+            '(' => self.list(')', depth).map(EdnValue::List),
             '{' => self.map(depth),
             '"' => self.text(),
-            ':' => self.word().map(Value::Keyword),
+            ':' => self.word().map(EdnValue::Keyword),
             '\\' => self.character(),
             // Skip the metadata, and parse the value that follows it.
             '^' => self.value(depth + 1).and_then(|_| self.value(depth + 1)),
@@ -228,12 +228,12 @@ impl<'a> Reader<'a> {
             _ => {
                 self.at -= next.len_utf8();
                 let word = self.word()?;
-                Ok(if matches!(word, "nil" | "null") { Value::Nil } else { Value::Word(word) })
+                Ok(if matches!(word, "nil" | "null") { EdnValue::Nil } else { EdnValue::Word(word) })
             }
         }
     }
 
-    fn word(&mut self) -> Result<&'a str, Said> {
+    fn word(&mut self) -> Result<&'a str, LocalizedText> {
         let rest = self.rest();
         let ends = |letter: char| letter.is_whitespace() || "()[]{}\",;".contains(letter);
         let end = rest.find(ends).unwrap_or(rest.len());
@@ -245,21 +245,21 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses a character literal after its backslash: a single character, or a name such as `newline`.
-    fn character(&mut self) -> Result<Value<'a>, Said> {
+    fn character(&mut self) -> Result<EdnValue<'a>, LocalizedText> {
         let rest = self.rest();
         match rest.chars().next() {
             Some(sign) if !sign.is_alphanumeric() => {
                 self.at += sign.len_utf8();
-                Ok(Value::Character(&rest[..sign.len_utf8()]))
+                Ok(EdnValue::Character(&rest[..sign.len_utf8()]))
             }
-            _ => self.word().map(Value::Character),
+            _ => self.word().map(EdnValue::Character),
         }
     }
 
-    fn list(&mut self, end: char, depth: usize) -> Result<Vec<Value<'a>>, Said> {
+    fn list(&mut self, end: char, depth: usize) -> Result<Vec<EdnValue<'a>>, LocalizedText> {
         let mut values = Vec::new();
         loop {
-            match self.peek_kept(depth)? {
+            match self.peek_past_discards(depth)? {
                 None => return Err(say!("history-edn-end")),
                 Some(next) if next == end => {
                     self.at += 1;
@@ -270,18 +270,18 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn map(&mut self, depth: usize) -> Result<Value<'a>, Said> {
+    fn map(&mut self, depth: usize) -> Result<EdnValue<'a>, LocalizedText> {
         let mut pairs = Vec::new();
         loop {
-            match self.peek_kept(depth)? {
+            match self.peek_past_discards(depth)? {
                 None => return Err(say!("history-edn-end")),
                 Some('}') => {
                     self.at += 1;
-                    return Ok(Value::Map(pairs));
+                    return Ok(EdnValue::Map(pairs));
                 }
                 Some(_) => {
                     let key = self.value(depth + 1)?;
-                    if matches!(key, Value::Text(_)) {
+                    if matches!(key, EdnValue::Text(_)) {
                         self.skip_json_colon();
                     }
                     pairs.push((key, self.value(depth + 1)?));
@@ -300,25 +300,25 @@ impl<'a> Reader<'a> {
 
     /// Parses the form after a `#`: a set, `##NaN` or `##Inf`, a var, a regular expression, or a tagged
     /// value.
-    fn tagged(&mut self, depth: usize) -> Result<Value<'a>, Said> {
+    fn tagged(&mut self, depth: usize) -> Result<EdnValue<'a>, LocalizedText> {
         let begin = self.at - 1;
         match self.rest().chars().next() {
             Some('{') => {
                 self.at += 1;
-                self.list('}', depth).map(Value::Set)
+                self.list('}', depth).map(EdnValue::Set)
             }
-            Some('#' | '\'') => self.word().map(|_| Value::Word(&self.text[begin..self.at])),
-            Some('"') => Ok(Value::Tagged("", Box::new(self.value(depth + 1)?))),
-            _ => Ok(Value::Tagged(self.word()?, Box::new(self.value(depth + 1)?))),
+            Some('#' | '\'') => self.word().map(|_| EdnValue::Word(&self.text[begin..self.at])),
+            Some('"') => Ok(EdnValue::Tagged("", Box::new(self.value(depth + 1)?))),
+            _ => Ok(EdnValue::Tagged(self.word()?, Box::new(self.value(depth + 1)?))),
         }
     }
 
-    fn text(&mut self) -> Result<Value<'a>, Said> {
+    fn text(&mut self) -> Result<EdnValue<'a>, LocalizedText> {
         let rest = self.rest();
         let plain = rest.find(['"', '\\']).ok_or_else(|| say!("history-edn-end"))?;
         if rest.as_bytes()[plain] == b'"' {
             self.at += plain + 1;
-            return Ok(Value::Text(rest[..plain].into()));
+            return Ok(EdnValue::Text(rest[..plain].into()));
         }
 
         // Collect UTF-16 units, since `\u` escapes may form surrogate pairs.
@@ -331,7 +331,7 @@ impl<'a> Reader<'a> {
                     Ok(letter) => letter.to_string(),
                     Err(alone) => format!("\\u{:04x}", alone.unpaired_surrogate()),
                 });
-                return Ok(Value::Text(decoded.collect::<String>().into()));
+                return Ok(EdnValue::Text(decoded.collect::<String>().into()));
             }
             if letter == '\\' {
                 letter = match letters.next().map_or('\\', |(_, letter)| letter) {
@@ -364,18 +364,18 @@ mod tests {
     #[test]
     fn values_are_read_as_clojure_and_json_write_them() {
         let table = [
-            ("nil", Value::Nil),
-            (":type", Value::Keyword("type")),
-            ("-3", Value::Word("-3")),
-            (r#""a\n\"é\u00e9""#, Value::Text("a\n\"éé".into())),
-            ("; a remark\n #_ 1 #jepsen.Op 2", Value::Tagged("jepsen.Op", Box::new(Value::Word("2")))),
-            ("#{1 nil}", Value::Set(vec![Value::Word("1"), Value::Nil])),
+            ("nil", EdnValue::Nil),
+            (":type", EdnValue::Keyword("type")),
+            ("-3", EdnValue::Word("-3")),
+            (r#""a\n\"é\u00e9""#, EdnValue::Text("a\n\"éé".into())),
+            ("; a remark\n #_ 1 #jepsen.Op 2", EdnValue::Tagged("jepsen.Op", Box::new(EdnValue::Word("2")))),
+            ("#{1 nil}", EdnValue::Set(vec![EdnValue::Word("1"), EdnValue::Nil])),
         ];
         for (text, expected) in table {
-            assert_eq!(Reader::new(text).value(0), Ok(expected), "{text}");
+            assert_eq!(EdnParser::new(text).value(0), Ok(expected), "{text}");
         }
         let [edn, json] = ["{:f :read, :value [1 {:a 2}]}", r#"{"f":"read", "value":[1,{"a":2}]}"#]
-            .map(|text| Reader::new(text).next().unwrap().unwrap());
+            .map(|text| EdnParser::new(text).next().unwrap().unwrap());
         assert_eq!(edn.get("f").unwrap().name(), json.get("f").unwrap().name());
         assert_eq!(edn.get("value").unwrap().canonical().as_deref(), Some("[1 {:a 2}]"));
         assert_eq!(json.get("value").unwrap().canonical().as_deref(), Some("[1 {\"a\" 2}]"));
@@ -408,8 +408,9 @@ mod tests {
             &["##-Inf"],
             &[r#"#inst "2026-01-01T01:00:00+01:00""#, r#"#inst "2026-01-01T00:00:00.000Z""#],
         ];
-        let spelled =
-            |text: &str| Reader::new(text).value(0).unwrap_or_else(|why| panic!("{text}: {why}")).canonical();
+        let spelled = |text: &str| {
+            EdnParser::new(text).value(0).unwrap_or_else(|why| panic!("{text}: {why}")).canonical()
+        };
         let all = || {
             classes.iter().enumerate().flat_map(|(class, texts)| texts.iter().map(move |text| (class, text)))
         };
@@ -422,10 +423,10 @@ mod tests {
     fn what_is_cut_off_or_too_deep_is_an_error() {
         let whole = r##"[{:f "a\u00e9" :v #{1 (2)} "k":^{:a 1} [x]}]"##;
         for (end, _) in whole.char_indices().skip(2) {
-            let mut reader = Reader::new(&whole[..end]);
+            let mut reader = EdnParser::new(&whole[..end]);
             // Parsing must terminate, with or without an error.
             while let Ok(Some(_)) = reader.next() {}
         }
-        assert!(Reader::new(&format!("{{:a {}", "[".repeat(100_000))).next().is_err());
+        assert!(EdnParser::new(&format!("{{:a {}", "[".repeat(100_000))).next().is_err());
     }
 }

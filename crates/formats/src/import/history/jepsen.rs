@@ -3,23 +3,25 @@
 //!
 //! - `:ok` happened, `:fail` did not and is left out, `:info` may have happened at any time since, or not at all; so may
 //!   what was never completed.
-//! - Keys and versions are unwrapped, and values are compared as EDN defines equality (`shape.rs`).
+//! - Keys and versions are unwrapped, and values are compared as EDN defines equality (`jepsen_values.rs`).
 //! - The events of the nemesis are annotations.
 
-use super::clock::Clock;
-use super::edn::{Reader, Value, plain};
-use super::shape::{Shape, Survey, check_versions, spell_plainly, split_key};
-use super::{Account, Annotation, Clients, REGISTER, no_key, start_at};
-use crate::check::history::{Answer, Done, History, Operation};
-use crate::i18n::{Said, say};
-use crate::import::clock::moment;
+use super::edn::{EdnParser, EdnValue, unquoted};
+use super::jepsen_values::{JepsenValueShape, ValueShapeDetector, check_versions, split_key, unquote_values};
+use super::monotonic_clock::MonotonicClock;
+use super::{
+    ClientNumbering, HistoryAnnotation, ImportedHistory, REGISTER, add_initial_writes, missing_key_remark,
+};
+use crate::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
+use crate::i18n::{LocalizedText, say};
 use crate::import::input::without_colours;
-use crate::kv::{Op, Output};
+use crate::import::timestamps::parse_timestamp;
+use crate::kv::{KvOutput, Op};
 use crate::spelling::shortened_to;
 use std::collections::{BTreeSet, HashMap};
 
 /// Jepsen's standard fields. Any other field might hold the key.
-const USUAL: [&str; 10] =
+const STANDARD_FIELDS: [&str; 10] =
     ["index", "time", "type", "process", "f", "value", "key", "error", "exception", "node"];
 /// The event types as they appear in `jepsen.log`.
 const KINDS: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
@@ -29,20 +31,20 @@ const EMPTY: &str = "\"\"";
 const FAULT_MAX: usize = 60;
 
 /// An event of a history.
-struct Event<'a> {
-    process: Value<'a>,
+struct JepsenEvent<'a> {
+    process: EdnValue<'a>,
     /// The event type: `invoke`, `ok`, `fail` or `info`.
     kind: &'a str,
     f: String,
-    key: Option<Value<'a>>,
-    value: Value<'a>,
+    key: Option<EdnValue<'a>>,
+    value: EdnValue<'a>,
     /// The event's time, from an arbitrary origin.
     at_us: Option<u64>,
     /// The names of the event's non-standard fields.
     others: Vec<String>,
 }
 
-impl Event<'_> {
+impl JepsenEvent<'_> {
     /// Whether the event comes from the nemesis, Jepsen's fault injector. Unlike a client, it logs `info`
     /// without an invocation.
     fn is_fault(&self, has_invoked: bool) -> bool {
@@ -56,62 +58,72 @@ pub(super) fn is_log(text: &str) -> bool {
     !text.trim_start().starts_with(['{', '[', '(', ';', '#']) && text.contains(":invoke")
 }
 
-pub(super) fn read(text: &str, initial: Option<&str>) -> Result<Account, String> {
-    let mut survey = Survey::default();
+pub(super) fn read(text: &str, initial: Option<&str>) -> Result<ImportedHistory, String> {
+    let mut survey = ValueShapeDetector::default();
     each_event(text, &mut |event| {
         if event.kind == "invoke" && event.key.is_none() && !event.is_fault(false) {
-            survey.see(&event.f, &event.value);
+            survey.add_invocation(&event.f, &event.value);
         }
         Ok(())
     })?;
 
-    let mut told = Told { shape: survey.shape(), ..Told::default() };
-    each_event(text, &mut |event| told.hear(&event))?;
-    let mut account = told.account(initial);
+    let mut told = JepsenHistoryBuilder { shape: survey.shape(), ..JepsenHistoryBuilder::default() };
+    each_event(text, &mut |event| told.add_event(&event))?;
+    let mut account = told.finish(initial);
     account.remarks.extend(survey.is_mixed().then(|| say!("history-pairs-are-values")));
     Ok(account)
 }
 
-fn each_event(text: &str, see: &mut dyn FnMut(Event) -> Result<(), Said>) -> Result<(), String> {
-    let wrong = |line: usize, why: Said| String::from(say!("history-in-line", line, why));
+fn each_event(
+    text: &str,
+    see: &mut dyn FnMut(JepsenEvent) -> Result<(), LocalizedText>,
+) -> Result<(), String> {
+    let wrong = |line: usize, why: LocalizedText| String::from(say!("history-in-line", line, why));
     if is_log(text) {
         let text = without_colours(text);
-        let mut events = (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, of_log(text)?)));
+        let mut events =
+            (1..).zip(text.lines()).filter_map(|(line, text)| Some((line, event_from_log_line(text)?)));
         return events.try_for_each(|(line, event)| see(event).map_err(|why| wrong(line, why)));
     }
 
-    let mut reader = Reader::new(text);
+    let mut reader = EdnParser::new(text);
     while let Some(value) = reader.next().map_err(|why| wrong(reader.line(), why))? {
-        let event = of_map(&value).ok_or_else(|| say!("history-jepsen-event"));
+        let event = event_from_map(&value).ok_or_else(|| say!("history-jepsen-event"));
         event.and_then(&mut *see).map_err(|why| wrong(reader.line(), why))?;
     }
     Ok(())
 }
 
 /// Converts Jepsen's nanoseconds, fractional seconds or a date to microseconds.
-fn time_us(time: &Value) -> Option<u64> {
+fn time_us(time: &EdnValue) -> Option<u64> {
     match time {
-        Value::Tagged(_, date) => time_us(date),
-        Value::Text(date) => moment(date)?.try_into().ok(),
+        EdnValue::Tagged(_, date) => time_us(date),
+        EdnValue::Text(date) => parse_timestamp(date)?.try_into().ok(),
         _ if let Some(ns) = time.number() => (ns / 1000).try_into().ok(),
         _ => time.name()?.parse::<f64>().ok().map(|seconds| (seconds * 1e6) as u64),
     }
 }
 
 /// Reads an event from an EDN or JSON map.
-fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
+fn event_from_map<'a>(map: &EdnValue<'a>) -> Option<JepsenEvent<'a>> {
     let field = |name| map.get(name).cloned();
     let kind = match field("type")? {
-        Value::Keyword(kind) | Value::Text(std::borrow::Cow::Borrowed(kind)) => kind.trim_start_matches(':'),
+        EdnValue::Keyword(kind) | EdnValue::Text(std::borrow::Cow::Borrowed(kind)) => {
+            kind.trim_start_matches(':')
+        }
         _ => return None,
     };
-    let others = map.fields().iter().filter_map(|(name, _)| name.name()).filter(|name| !USUAL.contains(name));
-    Some(Event {
+    let others = map
+        .fields()
+        .iter()
+        .filter_map(|(name, _)| name.name())
+        .filter(|name| !STANDARD_FIELDS.contains(name));
+    Some(JepsenEvent {
         process: field("process")?,
         kind,
         f: field("f")?.name()?.trim_start_matches(':').into(),
         key: field("key"),
-        value: field("value").unwrap_or(Value::Nil),
+        value: field("value").unwrap_or(EdnValue::Nil),
         at_us: map.get("time").and_then(time_us),
         others: others.map(String::from).collect(),
     })
@@ -119,28 +131,28 @@ fn of_map<'a>(map: &Value<'a>) -> Option<Event<'a>> {
 
 /// Reads an event from a log line that contains process, type, function and value. Returns `None` for other
 /// lines.
-fn of_log(line: &str) -> Option<Event<'_>> {
+fn event_from_log_line(line: &str) -> Option<JepsenEvent<'_>> {
     let words = || line.split_whitespace();
     let at = words().position(|word| KINDS.contains(&word))?;
     let process = words().nth(at.checked_sub(1)?)?;
     let kind = words().nth(at)?;
-    let process = process.strip_prefix(':').map_or(Value::Word(process), Value::Keyword);
-    let mut rest = Reader::new(&line[line.find(kind)? + kind.len()..]);
+    let process = process.strip_prefix(':').map_or(EdnValue::Word(process), EdnValue::Keyword);
+    let mut rest = EdnParser::new(&line[line.find(kind)? + kind.len()..]);
     let f = rest.first()?.name()?.into();
     // Unparsable text here is an error message, in an event whose value is never used.
-    let value = rest.first().unwrap_or(Value::Nil);
-    let at_us = moment(line).and_then(|us| us.try_into().ok());
-    Some(Event { process, kind: &kind[1..], f, key: None, value, at_us, others: Vec::new() })
+    let value = rest.first().unwrap_or(EdnValue::Nil);
+    let at_us = parse_timestamp(line).and_then(|us| us.try_into().ok());
+    Some(JepsenEvent { process, kind: &kind[1..], f, key: None, value, at_us, others: Vec::new() })
 }
 
 /// Pairs Jepsen's invocations and completions into the operations of a history.
 #[derive(Default)]
-struct Told {
-    clock: Clock,
+struct JepsenHistoryBuilder {
+    clock: MonotonicClock,
     /// The first timestamp in the file.
     begin_us: Option<u64>,
-    clients: Clients,
-    operations: Vec<Operation>,
+    clients: ClientNumbering,
+    operations: Vec<HistoryOperation>,
     places: Vec<usize>,
     /// The operation of each process that is not completed yet.
     open: HashMap<String, usize>,
@@ -148,24 +160,24 @@ struct Told {
     events: usize,
     /// The indexes of failed operations, which had no effect.
     failed: Vec<usize>,
-    shape: Shape,
+    shape: JepsenValueShape,
     /// The versions of completed operations, by their position in the file.
     versions: HashMap<usize, i64>,
     /// The unknown fields of operations without a key. One of them may be meant as the key.
     ignored: BTreeSet<String>,
     /// The injected faults that are still active, by their name without the prefix `start`.
-    faults: Vec<(String, Annotation)>,
-    annotations: Vec<Annotation>,
+    faults: Vec<(String, HistoryAnnotation)>,
+    annotations: Vec<HistoryAnnotation>,
 }
 
-impl Told {
-    fn hear(&mut self, event: &Event) -> Result<(), Said> {
+impl JepsenHistoryBuilder {
+    fn add_event(&mut self, event: &JepsenEvent) -> Result<(), LocalizedText> {
         let place = self.events;
         self.events += 1;
         let since = event.at_us.map(|at_us| at_us.saturating_sub(*self.begin_us.get_or_insert(at_us)));
         let at_us = self.clock.at(since);
 
-        let process = plain(&event.process.canonical().unwrap_or_default()).to_owned();
+        let process = unquoted(&event.process.canonical().unwrap_or_default()).to_owned();
         if event.is_fault(self.open.contains_key(&process)) {
             self.fault(event, at_us);
             return Ok(());
@@ -188,7 +200,7 @@ impl Told {
     }
 
     /// Splits an event's value into key, version and value. Returns `None` if it lacks the history's shape.
-    fn unwrapped<'a>(&self, event: &Event<'a>) -> Option<(Option<String>, Option<i64>, Value<'a>)> {
+    fn unwrapped<'a>(&self, event: &JepsenEvent<'a>) -> Option<(Option<String>, Option<i64>, EdnValue<'a>)> {
         let (key, value) = match &event.key {
             Some(key) => (key.canonical(), event.value.clone()),
             None if self.shape.keyed => {
@@ -198,12 +210,18 @@ impl Told {
         };
         match value.pair() {
             Some((version, value)) if self.shape.versioned => Some((key, version.number(), value.clone())),
-            None if self.shape.versioned && value != Value::Nil => None,
+            None if self.shape.versioned && value != EdnValue::Nil => None,
             _ => Some((key, None, value)),
         }
     }
 
-    fn invoke(&mut self, process: String, event: &Event, call_us: u64, place: usize) -> Result<(), Said> {
+    fn invoke(
+        &mut self,
+        process: String,
+        event: &JepsenEvent,
+        call_us: u64,
+        place: usize,
+    ) -> Result<(), LocalizedText> {
         let (key, _, value) = self.unwrapped(event).ok_or_else(|| say!("history-mixed-keys"))?;
         if key.is_none() {
             let in_read =
@@ -216,12 +234,12 @@ impl Told {
         // If the process never completed its previous operation, that one stays unanswered and may still take
         // effect.
         self.open.insert(process, self.operations.len());
-        self.operations.push(Operation { client, op, call_us, done: None });
+        self.operations.push(HistoryOperation { client, op, call_us, done: None });
         self.places.push(place);
         Ok(())
     }
 
-    fn complete(&mut self, open: usize, event: &Event, at_us: u64) -> Result<(), Said> {
+    fn complete(&mut self, open: usize, event: &JepsenEvent, at_us: u64) -> Result<(), LocalizedText> {
         let unwrapped = self.unwrapped(event);
         self.versions
             .extend(unwrapped.as_ref().and_then(|(_, version, _)| Some((self.places[open], (*version)?))));
@@ -229,32 +247,32 @@ impl Told {
         let answer = match (&self.operations[open].op, unwrapped) {
             (Op::Get { .. }, None) => return Err(say!("history-mixed-keys")),
             (Op::Get { .. }, Some((.., read))) => {
-                Output::Value(read.canonical().filter(|read| event.f != "get" || read != EMPTY))
+                KvOutput::Value(read.canonical().filter(|read| event.f != "get" || read != EMPTY))
             }
-            (Op::Cas { expect, .. }, _) => Output::Cas { swapped: true, was: expect.clone() },
+            (Op::Cas { expect, .. }, _) => KvOutput::Cas { swapped: true, was: expect.clone() },
             // Reads would be compared with a value that was never stored.
-            (Op::Put { value, .. }, Some((.., stored @ Value::List(_))))
+            (Op::Put { value, .. }, Some((.., stored @ EdnValue::List(_))))
                 if stored.canonical().as_ref() != Some(value) =>
             {
                 return Err(say!("history-write-changes"));
             }
-            _ => Output::Done,
+            _ => KvOutput::Done,
         };
-        self.operations[open].done = Some(Done { at_us, answer: answer.into() });
+        self.operations[open].done = Some(OperationReturn { at_us, answer: answer.into() });
         Ok(())
     }
 
     /// Records a fault event. The events that begin and end a fault become one annotation.
-    fn fault(&mut self, event: &Event, at_us: u64) {
-        let with = event.value.canonical().map(|value| format!(" {}", plain(&value))).unwrap_or_default();
+    fn fault(&mut self, event: &JepsenEvent, at_us: u64) {
+        let with = event.value.canonical().map(|value| format!(" {}", unquoted(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
-        let fault = Annotation { from_us: at_us, to_us: at_us, text };
+        let fault = HistoryAnnotation { from_us: at_us, to_us: at_us, text };
 
         let same = |name: &str| self.faults.iter().position(|(other, _)| other == name);
         if let Some(name) = event.f.strip_prefix("stop") {
             if let Some(begun) = same(name) {
                 let (_, begun) = self.faults.remove(begun);
-                self.annotations.push(Annotation { to_us: at_us, ..begun });
+                self.annotations.push(HistoryAnnotation { to_us: at_us, ..begun });
             }
         } else if let Some(name) = event.f.strip_prefix("start") {
             match same(name) {
@@ -263,15 +281,15 @@ impl Told {
             }
         } else if let Some(begun) = same(&event.f) {
             let (_, begun) = self.faults.remove(begun);
-            self.annotations.push(Annotation { to_us: at_us, text: fault.text, ..begun });
+            self.annotations.push(HistoryAnnotation { to_us: at_us, text: fault.text, ..begun });
         } else {
             self.faults.push((event.f.clone(), fault));
         }
     }
 
-    fn account(mut self, initial: Option<&str>) -> Account {
+    fn finish(mut self, initial: Option<&str>) -> ImportedHistory {
         let end_us = self.clock.at(None);
-        let last = self.faults.into_iter().map(|(_, fault)| Annotation { to_us: end_us, ..fault });
+        let last = self.faults.into_iter().map(|(_, fault)| HistoryAnnotation { to_us: end_us, ..fault });
         self.annotations.extend(last);
 
         let mut remarks = Vec::new();
@@ -281,7 +299,7 @@ impl Told {
         if self.begin_us.is_none() && self.events > 0 {
             remarks.push(say!("history-no-times"));
         }
-        remarks.extend(no_key(&self.ignored));
+        remarks.extend(missing_key_remark(&self.ignored));
 
         let mut kept = vec![true; self.operations.len()];
         self.failed.iter().for_each(|at| kept[*at] = false);
@@ -289,17 +307,17 @@ impl Told {
         let stays = |at: &usize| kept[*at];
         let places = (0..self.places.len()).filter(stays).map(|at| self.places[at]).collect();
         let operations = self.operations.into_iter().enumerate().filter(|(at, _)| kept[*at]);
-        let mut account = Account {
-            history: History(operations.map(|(_, operation)| operation).collect()),
+        let mut account = ImportedHistory {
+            history: ClientHistory(operations.map(|(_, operation)| operation).collect()),
             clients: self.clients.names,
             places,
             annotations: self.annotations,
             remarks,
         };
 
-        let initial = initial.map(|text| Reader::new(text).first().unwrap_or(Value::Text(text.into())));
-        start_at(&mut account, initial.as_ref().and_then(Value::canonical).as_deref());
-        spell_plainly(&mut account.history.0);
+        let initial = initial.map(|text| EdnParser::new(text).first().unwrap_or(EdnValue::Text(text.into())));
+        add_initial_writes(&mut account, initial.as_ref().and_then(EdnValue::canonical).as_deref());
+        unquote_values(&mut account.history.0);
         if self.shape.versioned {
             let versions =
                 (0..).zip(&account.places).filter_map(|(at, place)| Some((at, *self.versions.get(place)?)));
@@ -312,8 +330,12 @@ impl Told {
 }
 
 /// Names the first failed write whose value was read, although no other operation wrote it.
-fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize]) -> Option<Said> {
-    fn written(operation: &Operation) -> Option<(&String, &String)> {
+fn read_of_failed_write(
+    operations: &[HistoryOperation],
+    kept: &[bool],
+    places: &[usize],
+) -> Option<LocalizedText> {
+    fn written(operation: &HistoryOperation) -> Option<(&String, &String)> {
         match &operation.op {
             Op::Put { key, value } | Op::Cas { key, value, .. } => Some((key, value)),
             _ => None,
@@ -322,8 +344,10 @@ fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize
 
     let mut unexplained: BTreeSet<(&String, &String)> = BTreeSet::new();
     for operation in operations {
-        if let (Op::Get { key }, Some(Done { answer: Answer::Output(Output::Value(Some(value))), .. })) =
-            (&operation.op, &operation.done)
+        if let (
+            Op::Get { key },
+            Some(OperationReturn { answer: OperationResult::Output(KvOutput::Value(Some(value))), .. }),
+        ) = (&operation.op, &operation.done)
         {
             unexplained.insert((key, value));
         }
@@ -336,13 +360,13 @@ fn read_of_failed_write(operations: &[Operation], kept: &[bool], places: &[usize
     let ((_, value), place) = operations.iter().zip(places).find_map(is_source)?;
     Some(say!(
         "history-failed-write-read",
-        value = shortened_to(FAULT_MAX, plain(value).into()),
+        value = shortened_to(FAULT_MAX, unquoted(value).into()),
         event = place + 1
     ))
 }
 
 /// Converts a Jepsen function and its argument to a key-value operation.
-fn operation(f: &str, key: String, value: &Value) -> Result<Op, Said> {
+fn operation(f: &str, key: String, value: &EdnValue) -> Result<Op, LocalizedText> {
     Ok(match (f, value.canonical()) {
         ("read" | "get", _) => Op::Get { key },
         ("write", Some(value)) => Op::Put { key, value },

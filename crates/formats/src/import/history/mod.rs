@@ -4,30 +4,33 @@
 //!
 //! - Jepsen's `history.edn`, its `jepsen.log`, and the same operations as JSON (`jepsen.rs`);
 //! - the page that Porcupine draws, as MIT's 6.5840 tester writes it, and Porcupine's operations as JSON (`porcupine.rs`);
-//! - our own format, also one operation a line, and with numbers and names in the place of texts (`plain.rs`).
+//! - our own format, also one operation a line, and with numbers and names in the place of texts (`native_json.rs`).
 //!
 //! Only registers and key-value stores are supported. Operations on queues, sets, locks or transactions are
 //! refused, because skipping them could make an incorrect history pass.
 
-mod clock;
 mod edn;
 mod jepsen;
-mod plain;
+mod jepsen_values;
+mod monotonic_clock;
+mod native_json;
 pub(super) mod porcupine;
-mod shape;
-mod times;
+mod time_conversion;
 
 #[doc(inline)]
-pub use crate::check::imported_history::{Account, Annotation};
+pub use crate::check::imported_history::{HistoryAnnotation, ImportedHistory};
 pub use porcupine::UNANSWERED;
 
-use crate::check::history::{Done, Operation};
-use crate::file_type::{Kind, recognise};
-use crate::i18n::{Said, all, say};
-use crate::kv::{Op, Output};
+use crate::check::history::{HistoryOperation, OperationReturn};
+use crate::file_type::{FileType, recognise};
+use crate::i18n::{LocalizedText, all, say};
+use crate::kv::{KvOutput, Op};
 use crate::spelling::shortened_to;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+
+#[doc(hidden)]
+pub use crate::compat::import_history::*;
 
 /// The key for operations that name none.
 const REGISTER: &str = "x";
@@ -36,9 +39,9 @@ const REGISTER: &str = "x";
 #[must_use]
 pub fn is_history(text: &str) -> bool {
     match recognise(&without_remarks(text)) {
-        Kind::Jepsen | Kind::Porcupine | Kind::History => true,
+        FileType::Jepsen | FileType::Porcupine | FileType::History => true,
         // `jepsen.log` may begin with a long description of the test, so search the whole text.
-        Kind::Text => jepsen::is_log(text),
+        FileType::Text => jepsen::is_log(text),
         _ => false,
     }
 }
@@ -48,27 +51,27 @@ pub fn is_history(text: &str) -> bool {
 /// # Errors
 /// When the text is malformed, is not a history, or has no operations. The message gives the position or the
 /// file's actual type.
-pub fn read(text: &str) -> Result<Account, String> {
+pub fn read(text: &str) -> Result<ImportedHistory, String> {
     read_from(text, None)
 }
 
 /// Like [`read`], but every key initially holds `initial`, given in the file's notation for values.
 ///
-/// This appends one write per key to [`Account::history`]. These writes have no [`Account::places`].
+/// This appends one write per key to [`ImportedHistory::history`]. These writes have no [`ImportedHistory::places`].
 ///
 /// # Errors
 /// See [`read`].
-pub fn read_from(text: &str, initial: Option<&str>) -> Result<Account, String> {
+pub fn read_from(text: &str, initial: Option<&str>) -> Result<ImportedHistory, String> {
     let text = &without_remarks(text.trim_start_matches('\u{feff}'));
-    let started = |mut account: Account| {
-        start_at(&mut account, initial);
+    let started = |mut account: ImportedHistory| {
+        add_initial_writes(&mut account, initial);
         account
     };
     let mut account = match recognise(text) {
-        Kind::Jepsen => jepsen::read(text, initial),
-        Kind::Porcupine => porcupine::read(text).map(started),
-        Kind::History | Kind::Json => plain::read(text).map(started),
-        Kind::Text if jepsen::is_log(text) => jepsen::read(text, initial),
+        FileType::Jepsen => jepsen::read(text, initial),
+        FileType::Porcupine => porcupine::read(text).map(started),
+        FileType::History | FileType::Json => native_json::read(text).map(started),
+        FileType::Text if jepsen::is_log(text) => jepsen::read(text, initial),
         kind => {
             Err(say!("history-is-none", kind = kind.to_string(), instead = kind.instead_of_a_history())
                 .into())
@@ -100,7 +103,7 @@ fn without_remarks(text: &str) -> Cow<'_, str> {
 }
 
 /// Adds a write of the initial value to every key, which returns before anything else does.
-fn start_at(account: &mut Account, initial: Option<&str>) {
+fn add_initial_writes(account: &mut ImportedHistory, initial: Option<&str>) {
     let Some(value) = initial else { return };
     let operations = &mut account.history.0;
     if operations.iter().any(|operation| operation.done.as_ref().is_some_and(|done| done.at_us == 0)) {
@@ -110,30 +113,30 @@ fn start_at(account: &mut Account, initial: Option<&str>) {
         }
     }
 
-    let keys: BTreeSet<String> = crate::collections::gathered(
+    let keys: BTreeSet<String> = crate::collections::collect_by_insertion(
         operations.iter().filter_map(|operation| operation.op.key()).map(String::from),
     );
     operations.extend(keys.into_iter().map(|key| {
-        let done = Some(Done { at_us: 0, answer: Output::Done.into() });
-        Operation { client: 0, op: Op::Put { key, value: value.into() }, call_us: 0, done }
+        let done = Some(OperationReturn { at_us: 0, answer: KvOutput::Done.into() });
+        HistoryOperation { client: 0, op: Op::Put { key, value: value.into() }, call_us: 0, done }
     }));
 }
 
 /// Returns a warning if operations without a key, which are treated as one register, have fields that may be
 /// their keys.
-fn no_key(ignored: &BTreeSet<String>) -> Option<Said> {
+fn missing_key_remark(ignored: &BTreeSet<String>) -> Option<LocalizedText> {
     let fields = all(ignored.iter().take(8).map(|name| format!("‘{}’", shortened_to(30, name.clone()))));
     (!ignored.is_empty()).then(|| say!("history-no-key", register = REGISTER, fields))
 }
 
 /// Gives clients numbers, in the order in which they appear.
 #[derive(Debug, Default)]
-struct Clients {
+struct ClientNumbering {
     names: Vec<String>,
     numbers: std::collections::HashMap<String, u32>,
 }
 
-impl Clients {
+impl ClientNumbering {
     fn number(&mut self, name: String) -> u32 {
         if let Some(number) = self.numbers.get(&name) {
             return *number;

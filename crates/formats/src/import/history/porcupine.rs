@@ -6,11 +6,11 @@
 //!
 //! Porcupine treats a call and a return at the same time as concurrent, so calls are sorted first.
 
-use super::clock::Clock;
-use super::{Account, Annotation, Clients, REGISTER};
-use crate::check::history::{Answer, Done, Operation};
+use super::monotonic_clock::MonotonicClock;
+use super::{ClientNumbering, HistoryAnnotation, ImportedHistory, REGISTER};
+use crate::check::history::{HistoryOperation, OperationResult, OperationReturn};
 use crate::i18n::say;
-use crate::kv::{Op, Output};
+use crate::kv::{KvOutput, Op};
 use crate::spelling::{shortened, shortened_to};
 use serde::Deserialize;
 use serde_json::Value;
@@ -25,12 +25,12 @@ const DATA: &str = "const data = ";
 /// The maximum length of a description quoted in an error, in characters.
 const WORDS_MAX: usize = 120;
 
-pub(super) fn read(text: &str) -> Result<Account, String> {
+pub(super) fn read(text: &str) -> Result<ImportedHistory, String> {
     if text.trim_start().starts_with('<') {
-        let (drawn, notes) = page(text)?;
-        return of_page(&drawn, notes);
+        let (drawn, notes) = parse_page(text)?;
+        return history_from_page(&drawn, notes);
     }
-    of_operations(serde_json::from_str(text).map_err(unreadable)?)
+    history_from_operations(serde_json::from_str(text).map_err(unreadable)?)
 }
 
 fn unreadable(why: serde_json::Error) -> String {
@@ -38,15 +38,17 @@ fn unreadable(why: serde_json::Error) -> String {
 }
 
 /// Extracts the operations and annotations from Porcupine's HTML page.
-pub(in crate::import) fn page(text: &str) -> Result<(Vec<Drawn>, Vec<Note>), String> {
+pub(in crate::import) fn parse_page(
+    text: &str,
+) -> Result<(Vec<PorcupinePageOperation>, Vec<PorcupineAnnotation>), String> {
     // Parse only the first JSON value, since the page's script follows it.
-    let first = |(_, data)| serde_json::Deserializer::from_str(data).into_iter::<Page>().next();
+    let first = |(_, data)| serde_json::Deserializer::from_str(data).into_iter::<PorcupinePageData>().next();
     let page = text.split_once(DATA).and_then(first).ok_or_else(|| String::from(say!("history-page-cut")))?;
     let (partitions, notes) = match page.map_err(unreadable)? {
-        Page::Noted { partitions, annotations } => {
+        PorcupinePageData::Noted { partitions, annotations } => {
             (partitions.unwrap_or_default(), annotations.unwrap_or_default())
         }
-        Page::Partitions(partitions) => (partitions, Vec::new()),
+        PorcupinePageData::Partitions(partitions) => (partitions, Vec::new()),
     };
     Ok((partitions.into_iter().flat_map(|partition| partition.history).collect(), notes))
 }
@@ -60,29 +62,29 @@ pub(in crate::import) fn has_only_notes(head: &str) -> bool {
 /// names in camel case.
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Page {
+enum PorcupinePageData {
     #[serde(rename_all = "PascalCase")]
     Noted {
         #[serde(default, alias = "partitions")]
-        partitions: Option<Vec<Partition>>,
+        partitions: Option<Vec<PorcupinePartition>>,
         #[serde(default, alias = "annotations")]
-        annotations: Option<Vec<Note>>,
+        annotations: Option<Vec<PorcupineAnnotation>>,
     },
-    Partitions(Vec<Partition>),
+    Partitions(Vec<PorcupinePartition>),
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Partition {
+struct PorcupinePartition {
     #[serde(default, alias = "history")]
-    history: Vec<Drawn>,
+    history: Vec<PorcupinePageOperation>,
 }
 
 /// An operation in the HTML page. `Start` and `End` are ranks among all timestamps, in steps of 100.
 /// Porcupine 1.0.0 has real timestamps there, and no `Original…` fields.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(in crate::import) struct Drawn {
+pub(in crate::import) struct PorcupinePageOperation {
     #[serde(alias = "clientId")]
     client_id: i64,
     #[serde(alias = "start")]
@@ -97,10 +99,10 @@ pub(in crate::import) struct Drawn {
     description: String,
 }
 
-/// An annotation in the HTML page. `Start` and `End` are as in [`Drawn`].
+/// An annotation in the HTML page. `Start` and `End` are as in [`PorcupinePageOperation`].
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(in crate::import) struct Note {
+pub(in crate::import) struct PorcupineAnnotation {
     #[serde(default, alias = "tag")]
     pub tag: String,
     #[serde(alias = "start")]
@@ -111,13 +113,13 @@ pub(in crate::import) struct Note {
     pub description: String,
 }
 
-/// Porcupine's `Operation` as Go serialises it to JSON.
+/// Porcupine's `HistoryOperation` as Go serialises it to JSON.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Written {
+struct PorcupineOperation {
     #[serde(default)]
     client_id: i64,
-    input: Input,
+    input: PorcupineInput,
     call: i64,
     #[serde(default)]
     output: Value,
@@ -129,7 +131,7 @@ struct Written {
 /// A request to the key-value store of MIT's course.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Input {
+struct PorcupineInput {
     op: u8,
     #[serde(default)]
     key: String,
@@ -138,54 +140,58 @@ struct Input {
 }
 
 /// An operation with its times in nanoseconds.
-struct Timed {
+struct TimedOperation {
     client: i64,
     place: usize,
     call_ns: i64,
     ret_ns: i64,
     op: Op,
     /// `None` if the operation was not answered, or its result is unknown.
-    answer: Option<Answer>,
+    answer: Option<OperationResult>,
 }
 
-fn of_operations(written: Vec<Written>) -> Result<Account, String> {
+fn history_from_operations(written: Vec<PorcupineOperation>) -> Result<ImportedHistory, String> {
     let mut timed = Vec::with_capacity(written.len());
-    for (place, Written { client_id, input, call, output, r#return, metadata }) in
+    for (place, PorcupineOperation { client_id, input, call, output, r#return, metadata }) in
         written.into_iter().enumerate()
     {
-        let Input { op, key, value } = input;
+        let PorcupineInput { op, key, value } = input;
         let unanswered = metadata == UNANSWERED;
         let told = || output.get("Value").and_then(Value::as_str).unwrap_or_default();
         let (op, answer) = match op {
-            0 => (Op::Get { key }, Output::Value(present(told()))),
-            1 => (written_to(key, &value), Output::Done),
-            2 => (Op::Append { key, value }, Output::Done),
+            0 => (Op::Get { key }, KvOutput::Value(non_empty(told()))),
+            1 => (write_operation(key, &value), KvOutput::Done),
+            2 => (Op::Append { key, value }, KvOutput::Done),
             other => {
                 return Err(say!("history-unknown-number", number = u64::from(other)).into());
             }
         };
         let answer = (!unanswered).then_some(answer.into());
-        timed.push(Timed { client: client_id, place, call_ns: call, ret_ns: r#return, op, answer });
+        timed.push(TimedOperation { client: client_id, place, call_ns: call, ret_ns: r#return, op, answer });
     }
-    in_order(timed, Vec::new())
+    build_history(timed, Vec::new())
 }
 
-fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
+fn history_from_page(
+    drawn: &[PorcupinePageOperation],
+    notes: Vec<PorcupineAnnotation>,
+) -> Result<ImportedHistory, String> {
     if drawn.is_empty() {
         return Err(say!("history-page-without", notes = notes.len()).into());
     }
 
-    let told: Option<Vec<Told>> = drawn.iter().map(|drawn| Told::of(&drawn.description)).collect();
+    let told: Option<Vec<ParsedOperation>> =
+        drawn.iter().map(|drawn| ParsedOperation::of(&drawn.description)).collect();
     let Some(told) = told else {
-        let strange = drawn.iter().find(|drawn| Told::of(&drawn.description).is_none());
+        let strange = drawn.iter().find(|drawn| ParsedOperation::of(&drawn.description).is_none());
         let name =
             strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
         return Err(say!("history-unknown-description", name).into());
     };
 
-    let versions = Versions::of(&told);
+    let versions = ValuesByVersion::of(&told);
     let time = |original: &str, place: i64| original.parse().unwrap_or(place);
-    let timed: Vec<Timed> = told
+    let timed: Vec<TimedOperation> = told
         .into_iter()
         .zip(drawn)
         .enumerate()
@@ -193,7 +199,7 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
             let (op, answer) = versions.operation(told);
             let call_ns = time(&drawn.original_start, drawn.start);
             let ret_ns = time(&drawn.original_end, drawn.end);
-            Timed { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
+            TimedOperation { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
         })
         .collect();
 
@@ -206,12 +212,14 @@ fn of_page(drawn: &[Drawn], notes: Vec<Note>) -> Result<Account, String> {
 
     // Skip the empty annotations that the tester writes when it ends an interval that never began.
     let notes = notes.into_iter().filter(|note| !note.description.is_empty());
-    let notes = notes.map(|note| (between(&known, note.start), between(&known, note.end), note.description));
-    in_order(timed, notes.collect())
+    let notes = notes.map(|note| {
+        (interpolate_time(&known, note.start), interpolate_time(&known, note.end), note.description)
+    });
+    build_history(timed, notes.collect())
 }
 
 /// Estimates the time of the rank `place` by interpolating between the known pairs of rank and time.
-fn between(known: &[(i64, i64)], place: i64) -> i64 {
+fn interpolate_time(known: &[(i64, i64)], place: i64) -> i64 {
     let after = known.partition_point(|(other, _)| *other < place);
     let next = known.get(after);
     let before = after.checked_sub(1).and_then(|at| known.get(at));
@@ -229,7 +237,10 @@ fn between(known: &[(i64, i64)], place: i64) -> i64 {
 }
 
 /// Builds the history, with times converted to distinct microseconds since the first call.
-fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account, String> {
+fn build_history(
+    timed: Vec<TimedOperation>,
+    notes: Vec<(i64, i64, String)>,
+) -> Result<ImportedHistory, String> {
     if let Some(wrong) = timed.iter().find(|timed| timed.ret_ns < timed.call_ns) {
         return Err(say!("history-returns-before", number = wrong.place + 1).into());
     }
@@ -243,37 +254,37 @@ fn in_order(timed: Vec<Timed>, notes: Vec<(i64, i64, String)>) -> Result<Account
 
     let begin_ns = moments.first().map_or(0, |moment| moment.0);
     let since = |at_ns: i64| (i128::from(at_ns) - i128::from(begin_ns)).max(0) as u64 / 1000;
-    let mut clock = Clock::default();
+    let mut clock = MonotonicClock::default();
     let mut times = vec![(0, 0); timed.len()];
     for (at_ns, returns, at) in moments {
         let at_us = clock.at(Some(since(at_ns)));
         *if returns { &mut times[at].1 } else { &mut times[at].0 } = at_us;
     }
 
-    let mut clients = Clients::default();
-    let mut account = Account::default();
-    for (Timed { client, place, op, answer, .. }, (call_us, at_us)) in timed.into_iter().zip(times) {
+    let mut clients = ClientNumbering::default();
+    let mut account = ImportedHistory::default();
+    for (TimedOperation { client, place, op, answer, .. }, (call_us, at_us)) in timed.into_iter().zip(times) {
         let client = clients.number(say!("history-client", client = client.to_string()).into());
-        let done = answer.map(|answer| Done { at_us, answer });
-        account.history.0.push(Operation { client, op, call_us, done });
+        let done = answer.map(|answer| OperationReturn { at_us, answer });
+        account.history.0.push(HistoryOperation { client, op, call_us, done });
         account.places.push(place);
     }
     account.clients = clients.names;
 
     let notes = notes.into_iter();
     account.annotations = notes
-        .map(|(from, to, text)| Annotation { from_us: since(from), to_us: since(to.max(from)), text })
+        .map(|(from, to, text)| HistoryAnnotation { from_us: since(from), to_us: since(to.max(from)), text })
         .collect();
     Ok(account)
 }
 
 /// Maps the empty string to `None`, as these stores do not distinguish them.
-fn present(value: &str) -> Option<String> {
+fn non_empty(value: &str) -> Option<String> {
     (!value.is_empty()).then(|| value.into())
 }
 
-fn written_to(key: String, value: &str) -> Op {
-    match present(value) {
+fn write_operation(key: String, value: &str) -> Op {
+    match non_empty(value) {
         Some(value) => Op::Put { key, value },
         None => Op::Delete { key },
     }
@@ -281,7 +292,7 @@ fn written_to(key: String, value: &str) -> Op {
 
 /// An operation parsed from its description in the HTML page.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Told<'a> {
+enum ParsedOperation<'a> {
     /// The key and the value read. The empty string means a missing key.
     Get(&'a str, &'a str),
     Put(&'a str, &'a str),
@@ -294,17 +305,17 @@ enum Told<'a> {
     PutVersion(&'a str, &'a str, u64, &'a str),
 }
 
-impl<'a> Told<'a> {
-    fn of(words: &'a str) -> Option<Told<'a>> {
+impl<'a> ParsedOperation<'a> {
+    fn of(words: &'a str) -> Option<ParsedOperation<'a>> {
         let pair = |text: &'a str| text.split_once("', '");
         if let Some(rest) = words.strip_prefix("get('") {
             let (key, out) = rest.split_once("') -> ")?;
             if let Some(answer) = out.strip_prefix("('").and_then(|out| out.strip_suffix("')")) {
                 let (answer, came_out) = answer.rsplit_once("', '")?;
                 let (value, version) = answer.rsplit_once("', '")?;
-                return Some(Told::GetVersion(key, value, version.parse().ok()?, came_out));
+                return Some(ParsedOperation::GetVersion(key, value, version.parse().ok()?, came_out));
             }
-            return Some(Told::Get(key, quoted(out)?));
+            return Some(ParsedOperation::Get(key, quoted(out)?));
         }
 
         if let Some(rest) = words.strip_prefix("put('") {
@@ -313,31 +324,33 @@ impl<'a> Told<'a> {
             {
                 let (key, rest) = pair(rest)?;
                 let (value, version) = rest.rsplit_once("', '")?;
-                return Some(Told::PutVersion(key, value, version.parse().ok()?, came_out));
+                return Some(ParsedOperation::PutVersion(key, value, version.parse().ok()?, came_out));
             }
             let rest = rest.strip_suffix("')")?;
             // A put without a key writes a register whose initial value is 0.
             return Some(
-                pair(rest).map_or(Told::Put(REGISTER, not_zero(rest)), |(key, value)| Told::Put(key, value)),
+                pair(rest).map_or(ParsedOperation::Put(REGISTER, not_zero(rest)), |(key, value)| {
+                    ParsedOperation::Put(key, value)
+                }),
             );
         }
 
         if let Some(rest) = words.strip_prefix("append('") {
             let (key, value) = pair(rest.strip_suffix("')")?)?;
-            return Some(Told::Append(key, value));
+            return Some(ParsedOperation::Append(key, value));
         }
         if let Some(out) = words.strip_prefix("get() -> ") {
-            return Some(Told::Get(REGISTER, not_zero(quoted(out)?)));
+            return Some(ParsedOperation::Get(REGISTER, not_zero(quoted(out)?)));
         }
         if let Some(out) = words.strip_prefix("read() -> ") {
-            return Some(Told::Get(REGISTER, if out == "null" { "" } else { out }));
+            return Some(ParsedOperation::Get(REGISTER, if out == "null" { "" } else { out }));
         }
         if let Some(value) = words.strip_prefix("write(") {
-            return Some(Told::Put(REGISTER, value.strip_suffix(')')?));
+            return Some(ParsedOperation::Put(REGISTER, value.strip_suffix(')')?));
         }
         let (values, came_out) = words.strip_prefix("cas(")?.split_once(") -> ")?;
         let (expect, value) = values.split_once(", ")?;
-        Some(Told::Cas(expect, value, came_out))
+        Some(ParsedOperation::Cas(expect, value, came_out))
     }
 }
 
@@ -354,17 +367,17 @@ fn not_zero(value: &str) -> &str {
 /// A versioned store writes only if the key has the expected version. This is modelled as a compare-and-set
 /// on value and version together. If nobody read a version, its value is irrelevant, and the version alone
 /// represents it.
-struct Versions<'a>(HashMap<(&'a str, u64), &'a str>);
+struct ValuesByVersion<'a>(HashMap<(&'a str, u64), &'a str>);
 
-impl<'a> Versions<'a> {
-    fn of(told: &[Told<'a>]) -> Versions<'a> {
+impl<'a> ValuesByVersion<'a> {
+    fn of(told: &[ParsedOperation<'a>]) -> ValuesByVersion<'a> {
         let mut values = HashMap::new();
         for told in told {
-            if let Told::GetVersion(key, value, version, "OK") = *told {
+            if let ParsedOperation::GetVersion(key, value, version, "OK") = *told {
                 values.entry((key, version)).or_insert(value);
             }
         }
-        Versions(values)
+        ValuesByVersion(values)
     }
 
     fn text(&self, key: &str, version: u64, value: Option<&str>) -> String {
@@ -375,36 +388,38 @@ impl<'a> Versions<'a> {
         }
     }
 
-    fn operation(&self, told: Told) -> (Op, Option<Answer>) {
-        let done = |output: Output| Some(output.into());
+    fn operation(&self, told: ParsedOperation) -> (Op, Option<OperationResult>) {
+        let done = |output: KvOutput| Some(output.into());
         match told {
-            Told::Get(key, out) => (Op::Get { key: key.into() }, done(Output::Value(present(out)))),
-            Told::Put(key, value) => (written_to(key.into(), value), done(Output::Done)),
-            Told::Append(key, value) => {
-                (Op::Append { key: key.into(), value: value.into() }, done(Output::Done))
+            ParsedOperation::Get(key, out) => {
+                (Op::Get { key: key.into() }, done(KvOutput::Value(non_empty(out))))
             }
-            Told::Cas(expect, value, came_out) => {
+            ParsedOperation::Put(key, value) => (write_operation(key.into(), value), done(KvOutput::Done)),
+            ParsedOperation::Append(key, value) => {
+                (Op::Append { key: key.into(), value: value.into() }, done(KvOutput::Done))
+            }
+            ParsedOperation::Cas(expect, value, came_out) => {
                 let expect = Some(String::from(expect));
                 let answer = match came_out {
-                    "ok" => done(Output::Cas { swapped: true, was: expect.clone() }),
-                    "fail" => Some(Answer::Mismatch),
+                    "ok" => done(KvOutput::Cas { swapped: true, was: expect.clone() }),
+                    "fail" => Some(OperationResult::Mismatch),
                     _ => None,
                 };
                 (Op::Cas { key: REGISTER.into(), expect, value: value.into() }, answer)
             }
-            Told::GetVersion(key, value, version, came_out) => {
+            ParsedOperation::GetVersion(key, value, version, came_out) => {
                 let answer = match came_out {
-                    "OK" => done(Output::Value(Some(self.text(key, version, Some(value))))),
-                    "ErrNoKey" => done(Output::Value(None)),
+                    "OK" => done(KvOutput::Value(Some(self.text(key, version, Some(value))))),
+                    "ErrNoKey" => done(KvOutput::Value(None)),
                     _ => None,
                 };
                 (Op::Get { key: key.into() }, answer)
             }
-            Told::PutVersion(key, value, version, came_out) => {
+            ParsedOperation::PutVersion(key, value, version, came_out) => {
                 let expect = (version > 0).then(|| self.text(key, version, None));
                 let answer = match came_out {
-                    "OK" => done(Output::Cas { swapped: true, was: expect.clone() }),
-                    "ErrVersion" | "ErrNoKey" => Some(Answer::Mismatch),
+                    "OK" => done(KvOutput::Cas { swapped: true, was: expect.clone() }),
+                    "ErrVersion" | "ErrNoKey" => Some(OperationResult::Mismatch),
                     // `ErrMaybe` and any other result leave the outcome unknown.
                     _ => None,
                 };
@@ -422,22 +437,25 @@ mod tests {
     #[test]
     fn operations_are_read_from_their_descriptions() {
         let table = [
-            ("get('k') -> 'x 0 1 y'", Some(Told::Get("k", "x 0 1 y"))),
-            ("put('k', 'it's, ' so')", Some(Told::Put("k", "it's, ' so"))),
-            ("append('k', '')", Some(Told::Append("k", ""))),
-            ("get('k') -> ('v', '3', 'OK')", Some(Told::GetVersion("k", "v", 3, "OK"))),
-            ("get('k') -> ('', '0', 'ErrNoKey')", Some(Told::GetVersion("k", "", 0, "ErrNoKey"))),
-            ("put('k', 'a', 'b', '3') -> ('ErrMaybe')", Some(Told::PutVersion("k", "a', 'b", 3, "ErrMaybe"))),
-            ("get() -> '0'", Some(Told::Get(REGISTER, ""))),
-            ("put('100')", Some(Told::Put(REGISTER, "100"))),
-            ("read() -> null", Some(Told::Get(REGISTER, ""))),
-            ("cas(1, 2) -> fail", Some(Told::Cas("1", "2", "fail"))),
+            ("get('k') -> 'x 0 1 y'", Some(ParsedOperation::Get("k", "x 0 1 y"))),
+            ("put('k', 'it's, ' so')", Some(ParsedOperation::Put("k", "it's, ' so"))),
+            ("append('k', '')", Some(ParsedOperation::Append("k", ""))),
+            ("get('k') -> ('v', '3', 'OK')", Some(ParsedOperation::GetVersion("k", "v", 3, "OK"))),
+            ("get('k') -> ('', '0', 'ErrNoKey')", Some(ParsedOperation::GetVersion("k", "", 0, "ErrNoKey"))),
+            (
+                "put('k', 'a', 'b', '3') -> ('ErrMaybe')",
+                Some(ParsedOperation::PutVersion("k", "a', 'b", 3, "ErrMaybe")),
+            ),
+            ("get() -> '0'", Some(ParsedOperation::Get(REGISTER, ""))),
+            ("put('100')", Some(ParsedOperation::Put(REGISTER, "100"))),
+            ("read() -> null", Some(ParsedOperation::Get(REGISTER, ""))),
+            ("cas(1, 2) -> fail", Some(ParsedOperation::Cas("1", "2", "fail"))),
             ("lock() -> ok", None),
             ("put('", None),
             ("", None),
         ];
         for (words, expected) in table {
-            assert_eq!(Told::of(words), expected, "{words}");
+            assert_eq!(ParsedOperation::of(words), expected, "{words}");
         }
     }
 
@@ -445,7 +463,7 @@ mod tests {
     fn the_time_of_a_note_lies_between_those_of_its_neighbours() {
         let known = [(100, 1000), (200, 2000), (400, 6000)];
         assert_eq!(
-            [0, 100, 300, 400, 900].map(|place| between(&known, place)),
+            [0, 100, 300, 400, 900].map(|place| interpolate_time(&known, place)),
             [1000, 1000, 4000, 6000, 6000]
         );
     }

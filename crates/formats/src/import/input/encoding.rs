@@ -6,7 +6,7 @@
 //! Windows-1252, and would change results: it maps the five undefined bytes to control characters instead of
 //! U+FFFD, by which binary files are recognised.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use std::borrow::Cow;
 
 /// The number of bytes that decide the encoding.
@@ -25,14 +25,14 @@ const ARCHIVES: [(&str, usize, &[u8]); 6] = [
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Encoding {
+enum TextEncoding {
     Bytes,
     Utf16 { big_endian: bool },
 }
 
 #[derive(Default)]
-pub(in crate::import) struct Decoder {
-    encoding: Option<Encoding>,
+pub(in crate::import) struct TextDecoder {
+    encoding: Option<TextEncoding>,
     /// Bytes not decoded yet: the sample for detecting the encoding, or an incomplete UTF-16 character.
     waiting: Vec<u8>,
     /// The number of NULs before the text.
@@ -41,14 +41,18 @@ pub(in crate::import) struct Decoder {
     returns: usize,
 }
 
-impl Decoder {
+impl TextDecoder {
     /// Appends the text of the next bytes to `out`.
     ///
     /// # Errors
     /// When the file is binary or an archive.
-    pub(in crate::import) fn take(&mut self, mut piece: &[u8], out: &mut Vec<u8>) -> Result<(), Said> {
-        if self.encoding == Some(Encoding::Bytes) {
-            self.end_lines(piece, out);
+    pub(in crate::import) fn feed(
+        &mut self,
+        mut piece: &[u8],
+        out: &mut Vec<u8>,
+    ) -> Result<(), LocalizedText> {
+        if self.encoding == Some(TextEncoding::Bytes) {
+            self.normalise_line_ends(piece, out);
             return Ok(());
         }
 
@@ -68,7 +72,7 @@ impl Decoder {
     ///
     /// # Errors
     /// When the file is binary or an archive.
-    pub(in crate::import) fn finish(&mut self, out: &mut Vec<u8>) -> Result<(), Said> {
+    pub(in crate::import) fn finish(&mut self, out: &mut Vec<u8>) -> Result<(), LocalizedText> {
         self.decode(out)?;
         if self.waiting.len() == 1 {
             // Big-endian text without a mark lost its first NUL, and was read as little-endian.
@@ -79,7 +83,7 @@ impl Decoder {
         Ok(())
     }
 
-    fn decode(&mut self, out: &mut Vec<u8>) -> Result<(), Said> {
+    fn decode(&mut self, out: &mut Vec<u8>) -> Result<(), LocalizedText> {
         let mut bytes = std::mem::take(&mut self.waiting);
         if self.encoding.is_none() {
             let (encoding, mark) = detect(&bytes[..bytes.len().min(SAMPLE)])?;
@@ -87,19 +91,19 @@ impl Decoder {
             bytes.drain(..mark);
         }
 
-        if let Some(Encoding::Utf16 { big_endian }) = self.encoding {
+        if let Some(TextEncoding::Utf16 { big_endian }) = self.encoding {
             let unit = if big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
             let mut units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
             units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
             self.waiting = bytes.split_off(2 * units.len());
             bytes = String::from_utf16_lossy(&units).into_bytes();
         }
-        self.end_lines(&bytes, out);
+        self.normalise_line_ends(&bytes, out);
         Ok(())
     }
 
     /// Copies bytes with `\n` for every kind of line end, and without the NULs that a crash leaves in a log.
-    fn end_lines(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
+    fn normalise_line_ends(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
         if self.returns == 0 && !bytes.contains(&b'\r') && !bytes.contains(&0) {
             return out.extend_from_slice(bytes);
         }
@@ -118,7 +122,7 @@ impl Decoder {
 }
 
 /// Detects the encoding from a file's first bytes. Also returns the length of its byte-order mark.
-fn detect(sample: &[u8]) -> Result<(Encoding, usize), Said> {
+fn detect(sample: &[u8]) -> Result<(TextEncoding, usize), LocalizedText> {
     let is_at = |at: usize, mark: &[u8]| sample.get(at..).is_some_and(|rest| rest.starts_with(mark));
     if let Some((kind, ..)) = ARCHIVES.iter().find(|(_, at, mark)| is_at(*at, mark)) {
         return Err(say!("file-archive", kind = *kind));
@@ -132,16 +136,16 @@ fn detect(sample: &[u8]) -> Result<(Encoding, usize), Said> {
         [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'%', b'P', b'D', b'F', ..] => {
             Err(say!("file-binary"))
         }
-        [0xef, 0xbb, 0xbf, ..] => Ok((Encoding::Bytes, 3)),
-        [0xff, 0xfe, ..] => Ok((Encoding::Utf16 { big_endian: false }, 2)),
-        [0xfe, 0xff, ..] => Ok((Encoding::Utf16 { big_endian: true }, 2)),
+        [0xef, 0xbb, 0xbf, ..] => Ok((TextEncoding::Bytes, 3)),
+        [0xff, 0xfe, ..] => Ok((TextEncoding::Utf16 { big_endian: false }, 2)),
+        [0xfe, 0xff, ..] => Ok((TextEncoding::Utf16 { big_endian: true }, 2)),
         _ if nuls_from(0) == 0 && nuls_from(1) > sample.len() / 3 => {
-            Ok((Encoding::Utf16 { big_endian: false }, 0))
+            Ok((TextEncoding::Utf16 { big_endian: false }, 0))
         }
         _ if stretches_of_nuls > 4 || sample.iter().filter(is_control).count() > sample.len() / 50 => {
             Err(say!("file-binary"))
         }
-        _ => Ok((Encoding::Bytes, 0)),
+        _ => Ok((TextEncoding::Bytes, 0)),
     }
 }
 

@@ -4,7 +4,7 @@
 //! change results: they refuse padding between members, and the ones that accept chunks report a missing
 //! trailer as a wrong checksum. A truncated log must still be read, and a corrupt one refused.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::import::checksums::GZIP;
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
@@ -17,56 +17,60 @@ const PIECE: usize = 1 << 16;
 const HEADER_MAX: usize = 1 << 17;
 
 /// A callback that receives each decompressed chunk.
-type Out<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), Said>;
+type ChunkSink<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), LocalizedText>;
 
 /// Decompresses a stream if it is gzip, and passes it through otherwise.
 #[derive(Default)]
-pub(in crate::import) enum Unpacker {
+pub(in crate::import) enum AutoDecompressor {
     #[default]
     Empty,
     /// Too few bytes have arrived to recognise gzip.
     Begun(Vec<u8>),
     Plain,
-    Packed(Gunzip),
+    Packed(GzipDecoder),
 }
 
-impl Unpacker {
+impl AutoDecompressor {
     /// Processes the next chunk, and passes the result to `out`.
     ///
     /// # Errors
     /// When the gzip data is damaged, or `out` fails.
-    pub(in crate::import) fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
+    pub(in crate::import) fn feed(&mut self, piece: &[u8], out: ChunkSink) -> Result<(), LocalizedText> {
         let begin = match self {
-            Unpacker::Plain => return out(piece),
-            Unpacker::Packed(gunzip) => return gunzip.take(piece, out),
-            Unpacker::Empty => piece.to_vec(),
-            Unpacker::Begun(begin) => [begin.as_slice(), piece].concat(),
+            AutoDecompressor::Plain => return out(piece),
+            AutoDecompressor::Packed(gunzip) => return gunzip.feed(piece, out),
+            AutoDecompressor::Empty => piece.to_vec(),
+            AutoDecompressor::Begun(begin) => [begin.as_slice(), piece].concat(),
         };
         if begin.len() < MAGIC.len() {
-            *self = Unpacker::Begun(begin);
+            *self = AutoDecompressor::Begun(begin);
             return Ok(());
         }
 
-        *self = if begin.starts_with(&MAGIC) { Unpacker::Packed(Gunzip::new()) } else { Unpacker::Plain };
-        self.take(&begin, out)
+        *self = if begin.starts_with(&MAGIC) {
+            AutoDecompressor::Packed(GzipDecoder::new())
+        } else {
+            AutoDecompressor::Plain
+        };
+        self.feed(&begin, out)
     }
 
     /// Ends the stream. Returns a warning if it was truncated or had stray bytes.
     ///
     /// # Errors
     /// When `out` fails.
-    pub(in crate::import) fn finish(self, out: Out) -> Result<Option<Said>, Said> {
+    pub(in crate::import) fn finish(self, out: ChunkSink) -> Result<Option<LocalizedText>, LocalizedText> {
         match self {
-            Unpacker::Begun(begin) => out(&begin).map(|()| None),
-            Unpacker::Packed(gunzip) => Ok(gunzip.loss()),
-            Unpacker::Empty | Unpacker::Plain => Ok(None),
+            AutoDecompressor::Begun(begin) => out(&begin).map(|()| None),
+            AutoDecompressor::Packed(gunzip) => Ok(gunzip.loss()),
+            AutoDecompressor::Empty | AutoDecompressor::Plain => Ok(None),
         }
     }
 }
 
 /// A streaming gzip decoder. Concatenated gzip members are read as one file.
-pub(in crate::import) struct Gunzip {
-    stage: Stage,
+pub(in crate::import) struct GzipDecoder {
+    stage: GzipSection,
     state: Box<InflateState>,
     /// Input that is not consumed yet.
     waiting: Vec<u8>,
@@ -76,58 +80,65 @@ pub(in crate::import) struct Gunzip {
     stray: bool,
 }
 
-enum Stage {
+enum GzipSection {
     Header,
     Data,
     Trailer,
 }
 
-impl Gunzip {
-    fn new() -> Gunzip {
+impl GzipDecoder {
+    fn new() -> GzipDecoder {
         let state = InflateState::new_boxed(DataFormat::Raw);
-        Gunzip { stage: Stage::Header, state, waiting: Vec::new(), crc: 0, length: 0, stray: false }
+        GzipDecoder {
+            stage: GzipSection::Header,
+            state,
+            waiting: Vec::new(),
+            crc: 0,
+            length: 0,
+            stray: false,
+        }
     }
 
     /// Decompresses the next chunk into `out`.
     ///
     /// # Errors
     /// When the gzip data is damaged, or `out` fails.
-    fn take(&mut self, piece: &[u8], out: Out) -> Result<(), Said> {
+    fn feed(&mut self, piece: &[u8], out: ChunkSink) -> Result<(), LocalizedText> {
         self.waiting.extend_from_slice(piece);
         while self.step(out)? {}
         Ok(())
     }
 
     /// Returns a warning if the finished stream was truncated or had stray bytes.
-    fn loss(&self) -> Option<Said> {
-        if !matches!(self.stage, Stage::Header) || !self.waiting.is_empty() {
+    fn loss(&self) -> Option<LocalizedText> {
+        if !matches!(self.stage, GzipSection::Header) || !self.waiting.is_empty() {
             return Some(say!("foreign-gzip-cut-off"));
         }
         self.stray.then(|| say!("foreign-gzip-stray"))
     }
 
     /// Processes the current header, data or trailer. Returns `false` if more input is needed.
-    fn step(&mut self, out: Out) -> Result<bool, Said> {
+    fn step(&mut self, out: ChunkSink) -> Result<bool, LocalizedText> {
         let begins_member = |rest: &[u8]| MAGIC.starts_with(&rest[..rest.len().min(MAGIC.len())]);
         match self.stage {
-            Stage::Header if !begins_member(&self.waiting) => {
+            GzipSection::Header if !begins_member(&self.waiting) => {
                 let all = self.waiting.len();
                 let next = (0..all).find(|at| begins_member(&self.waiting[*at..])).unwrap_or(all);
                 self.stray |= self.waiting.drain(..next).any(|byte| byte != 0);
                 Ok(true)
             }
-            Stage::Header => {
+            GzipSection::Header => {
                 let Some(length) = header(&self.waiting) else {
                     let too_long = self.waiting.len() > HEADER_MAX;
                     return if too_long { Err(say!("foreign-gzip-damaged")) } else { Ok(false) };
                 };
                 self.waiting.drain(..length);
                 self.state = InflateState::new_boxed(DataFormat::Raw);
-                (self.crc, self.length, self.stage) = (0, 0, Stage::Data);
+                (self.crc, self.length, self.stage) = (0, 0, GzipSection::Data);
                 Ok(true)
             }
-            Stage::Data => self.inflate(out),
-            Stage::Trailer => {
+            GzipSection::Data => self.inflate(out),
+            GzipSection::Trailer => {
                 let Some(trailer) = self.waiting.first_chunk::<8>() else { return Ok(false) };
                 let whole =
                     trailer[..4] == self.crc.to_le_bytes() && trailer[4..] == self.length.to_le_bytes();
@@ -135,13 +146,13 @@ impl Gunzip {
                     return Err(say!("foreign-gzip-damaged"));
                 }
                 self.waiting.drain(..8);
-                self.stage = Stage::Header;
+                self.stage = GzipSection::Header;
                 Ok(!self.waiting.is_empty())
             }
         }
     }
 
-    fn inflate(&mut self, out: Out) -> Result<bool, Said> {
+    fn inflate(&mut self, out: ChunkSink) -> Result<bool, LocalizedText> {
         let mut unpacked = vec![0; PIECE];
         let mut used = 0;
         let ended = loop {
@@ -161,7 +172,7 @@ impl Gunzip {
 
         self.waiting.drain(..used);
         if ended {
-            self.stage = Stage::Trailer;
+            self.stage = GzipSection::Trailer;
         }
         Ok(ended)
     }

@@ -3,13 +3,13 @@
 mod encoding;
 mod gunzip;
 
-pub(super) use encoding::{Decoder, to_text};
-pub(super) use gunzip::{MAGIC, Unpacker};
+pub(super) use encoding::{TextDecoder, to_text};
+pub(super) use gunzip::{AutoDecompressor, MAGIC};
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use std::borrow::Cow;
 
-/// The number of leading bytes from which a file's format is detected, as by [`is_read`](super::is_read).
+/// The number of leading bytes from which a file's format is detected, as by [`is_supported`](super::is_supported).
 pub const PREVIEW: usize = 128 << 10;
 
 /// Decodes a whole file, gzipped or not, from UTF-8, UTF-16 or Windows-1252. The result has no byte-order
@@ -17,17 +17,17 @@ pub const PREVIEW: usize = 128 << 10;
 ///
 /// # Errors
 /// When the file is not text, is damaged, or decodes to more than `bytes_max` bytes.
-pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, Said> {
-    let mut unpacker = Unpacker::default();
-    let mut decoder = Decoder::default();
+pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, LocalizedText> {
+    let mut unpacker = AutoDecompressor::default();
+    let mut decoder = TextDecoder::default();
     let mut decoded = Vec::new();
     let too_long = || say!("file-too-long", most = bytes_max.to_string());
     let mut take = |piece: &[u8]| {
-        decoder.take(piece, &mut decoded)?;
+        decoder.feed(piece, &mut decoded)?;
         if decoder.nuls + decoded.len() > bytes_max { Err(too_long()) } else { Ok(()) }
     };
 
-    bytes.chunks(1 << 20).try_for_each(|piece| unpacker.take(piece, &mut take))?;
+    bytes.chunks(1 << 20).try_for_each(|piece| unpacker.feed(piece, &mut take))?;
     // Refuse a truncated file, since a partial history could get the wrong verdict.
     if unpacker.finish(&mut take)?.is_some() {
         return Err(say!("foreign-gzip-damaged"));
@@ -46,9 +46,9 @@ pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, Said> {
 /// Decodes the first bytes of a file. Returns an empty string if it is not text.
 #[must_use]
 pub fn preview(head: &[u8]) -> String {
-    let mut decoder = Decoder::default();
+    let mut decoder = TextDecoder::default();
     let mut decoded = Vec::new();
-    match decoder.take(&unpacked(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
+    match decoder.feed(&unpacked(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
         Ok(()) => to_text(&decoded).into_owned(),
         Err(_) => String::new(),
     }
@@ -61,7 +61,7 @@ pub(super) fn unpacked(head: &[u8]) -> Vec<u8> {
     }
     let mut bytes = Vec::new();
     // The callback's error only serves to stop decompressing early.
-    let _ = Unpacker::default().take(head, &mut |piece| {
+    let _ = AutoDecompressor::default().feed(head, &mut |piece| {
         bytes.extend_from_slice(piece);
         if bytes.len() < PREVIEW { Ok(()) } else { Err(say!("foreign-record-too-long")) }
     });

@@ -3,12 +3,12 @@
 //! The messages come from `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the
 //! server that logs it. They say nothing about entries, acknowledgements or commits.
 
-use super::lines::parts;
-use super::server_log::{LogReader, PendingNames, Record, Strands, split_json};
-use crate::import::account::{Last, Role, Server, What};
-use crate::import::causes::KnownCause;
-use crate::import::clock::{self, moment};
-use crate::import::draft::{Draft, Left, StrandId};
+use super::lines::match_pattern;
+use super::server_log::{LogReader, PendingServerNames, SequencesByServer, ServerLogLine, split_json};
+use crate::import::cluster_log::{ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
+use crate::import::election_causes::KnownElectionCause;
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::timestamps::{self, parse_timestamp};
 use serde::Deserialize;
 use serde_json::Value;
 use std::borrow::Cow;
@@ -26,7 +26,7 @@ const OLD_WORDS: [(&str, &str); 4] = [
 ];
 
 #[derive(Default, Deserialize)]
-struct Line<'a> {
+struct EtcdLogLine<'a> {
     ts: Option<Value>,
     #[serde(borrow)]
     msg: Cow<'a, str>,
@@ -43,11 +43,11 @@ struct Line<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct EtcdLog {
-    strands: Strands,
-    names: PendingNames,
+pub(super) struct EtcdLogReader {
+    strands: SequencesByServer,
+    names: PendingServerNames,
     /// The cluster ID and last term, if known, of each server that has logged a line.
-    writers: HashMap<Server, (Option<String>, Option<u64>)>,
+    writers: HashMap<ServerIndex, (Option<String>, Option<u64>)>,
 }
 
 /// Splits a line of the text log into its prefix and its message.
@@ -56,7 +56,8 @@ fn split_text(line: &str) -> Option<(&str, &str)> {
         return Some(found);
     }
     // The format of etcd 3.4: `raft2026/03/09 09:00:01 INFO: a1 became leader at term 5`
-    let framed = line.match_indices("raft").find(|(at, _)| moment(line[at + 4..].trim_start()).is_some());
+    let framed =
+        line.match_indices("raft").find(|(at, _)| parse_timestamp(line[at + 4..].trim_start()).is_some());
     let level = framed.and_then(|(at, _)| Some(at + line[at..].find(": ")?));
     level.map(|level| (&line[..level], &line[level + 2..])).or_else(|| split_at_sentence(line))
 }
@@ -93,25 +94,25 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str)> {
     (is_id && !before.ends_with(char::is_alphabetic)).then_some((prefix, sentence))
 }
 
-impl<'a> Line<'a> {
+impl<'a> EtcdLogLine<'a> {
     /// Converts a message of the text log to the fields of its JSON form.
-    fn of_text(msg: &'a str) -> Line<'a> {
-        let line = Line { msg: msg.into(), ..Line::default() };
+    fn of_text(msg: &'a str) -> EtcdLogLine<'a> {
+        let line = EtcdLogLine { msg: msg.into(), ..EtcdLogLine::default() };
         if let Some(name) = msg.strip_prefix("name = ") {
-            return Line { msg: "starting an etcd server".into(), name: Some(name.into()), ..line };
+            return EtcdLogLine { msg: "starting an etcd server".into(), name: Some(name.into()), ..line };
         }
-        match parts(msg.trim_start_matches("re"), "starting member {} in cluster {}") {
+        match match_pattern(msg.trim_start_matches("re"), "starting member {} in cluster {}") {
             Some([member, rest]) => {
                 let member = Some(member.into());
                 let cluster = rest.split(' ').next().map(Cow::from);
-                Line { msg: "starting local member".into(), member, cluster, ..line }
+                EtcdLogLine { msg: "starting local member".into(), member, cluster, ..line }
             }
             None => line,
         }
     }
 }
 
-impl LogReader for EtcdLog {
+impl LogReader for EtcdLogReader {
     fn is_own(line: &str) -> bool {
         if !line.contains("\"msg\"") {
             return split_text(line).is_some();
@@ -121,86 +122,99 @@ impl LogReader for EtcdLog {
         signs.iter().any(|sign| line.contains(sign)) || split_at_sentence(line).is_some()
     }
 
-    fn record(&mut self, record: Record, draft: &mut Draft) {
+    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts) {
         let of_json = |(prefix, json)| {
-            let line = Line::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
+            let line = EtcdLogLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
             let at_us = match &line.ts {
-                Some(Value::String(text)) => moment(text),
+                Some(Value::String(text)) => parse_timestamp(text),
                 Some(Value::Number(seconds)) => seconds.as_f64().map(|seconds| (seconds * 1e6) as i64),
                 _ => None,
             };
             Some((prefix, at_us, line, false))
         };
-        let of_text =
-            |(prefix, msg)| (prefix, clock::last(prefix), Line::of_text(str::trim_end(msg)), record.is_open);
+        let of_text = |(prefix, msg)| {
+            (prefix, timestamps::last(prefix), EtcdLogLine::of_text(str::trim_end(msg)), record.is_open)
+        };
 
         let parsed =
             split_json(record.text).and_then(of_json).or_else(|| split_text(record.text).map(of_text));
         let told = parsed.and_then(|(prefix, at_us, line, is_open)| {
-            self.tell(prefix, &line, Place { line: record.line, at_us, is_open }, draft)
+            self.read_line(prefix, &line, LogLinePosition { line: record.line, at_us, is_open }, draft)
         });
         if told.is_none() {
-            draft.left_out(Left::Details);
+            draft.count_skipped(SkipReason::Details);
         }
     }
 }
 
 #[derive(Clone, Copy)]
-struct Place {
+struct LogLinePosition {
     line: u64,
     at_us: Option<i64>,
     /// Whether the line may be truncated.
     is_open: bool,
 }
 
-impl EtcdLog {
+impl EtcdLogReader {
     /// Returns the fact sequence of the server that logged a line.
-    fn strand(&mut self, own: Server, place: Place, draft: &mut Draft) -> StrandId {
+    fn sequence_of(
+        &mut self,
+        own: ServerIndex,
+        place: LogLinePosition,
+        draft: &mut FileFacts,
+    ) -> FactSequenceId {
         let strand = self.strands.of(own, None, place.at_us, draft);
         let (cluster, _) = self.writers.entry(own).or_default();
         if cluster.is_some() {
-            draft.strands[strand].cluster.clone_from(cluster);
+            draft.sequences[strand].cluster.clone_from(cluster);
         }
         strand
     }
 
     /// Records the facts in a log line. Returns `None` if the line is irrelevant.
-    fn tell(&mut self, prefix: &str, line: &Line, place: Place, draft: &mut Draft) -> Option<()> {
+    fn read_line(
+        &mut self,
+        prefix: &str,
+        line: &EtcdLogLine,
+        place: LogLinePosition,
+        draft: &mut FileFacts,
+    ) -> Option<()> {
         if line.msg == "starting an etcd server" {
             self.names.state(prefix, line.name.as_deref()?);
         } else if line.msg.contains("local member") && !place.is_open {
             let own = server(line.member.as_deref()?, draft)?;
-            let published = line.attributes.as_deref().and_then(|all| parts(all, "{Name:{} ClientURLs"));
+            let published =
+                line.attributes.as_deref().and_then(|all| match_pattern(all, "{Name:{} ClientURLs"));
             let stated =
                 line.msg.ends_with("starting local member").then(|| self.names.claim(prefix)).flatten();
             if let Some(name) = published.map(|[name]| name).or(stated.as_deref()) {
-                draft.label(own, name);
+                draft.set_label(own, name);
             }
             self.writers.entry(own).or_default().0 = Some(line.cluster.as_deref()?.into());
-            self.strand(own, place, draft);
+            self.sequence_of(own, place, draft);
         } else if let Some(id) = line.removed.as_deref().filter(|id| Some(*id) == line.member.as_deref()) {
             // A removed member shuts down. A leader does so without logging that it steps down.
             let own = server(id, draft)?;
-            let strand = self.strand(own, place, draft);
-            draft.tell(strand, own, place.line, place.at_us, What::Left);
+            let strand = self.sequence_of(own, place, draft);
+            draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Left);
         } else {
-            self.raft(&line.msg, place, draft)?;
+            self.read_raft_message(&line.msg, place, draft)?;
         }
         Some(())
     }
 
     /// Records the facts in a message of etcd's raft library. Returns `None` if it has none.
-    fn raft(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
-        let Place { line: at, at_us, is_open } = place;
-        if let Some([own, voters]) = parts(msg, "{} switched to configuration voters={}") {
+    fn read_raft_message(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
+        let LogLinePosition { line: at, at_us, is_open } = place;
+        if let Some([own, voters]) = match_pattern(msg, "{} switched to configuration voters={}") {
             let own = server(own, draft).filter(|_| voters.ends_with(')'))?;
-            let strand = self.strand(own, place, draft);
+            let strand = self.sequence_of(own, place, draft);
             // Voters are logged as `(1 2)`, or `(1 2)&&(1)` in joint consensus. Only here are IDs decimal,
             // not hexadecimal.
             let voters = voters.split(" learners").next()?.split(|letter: char| !letter.is_ascii_digit());
             let voters = voters.filter_map(|id| id.parse::<u64>().ok());
             let voters = voters.map(|id| draft.server(&format!("{id:x}"))).collect();
-            draft.voters(strand, at, at_us, voters);
+            draft.set_voters(strand, at, at_us, voters);
             return Some(());
         }
 
@@ -210,19 +224,19 @@ impl EtcdLog {
         if msg.starts_with("tocommit(") && self.writers.len() == 1 {
             // The server panics, because the leader believes that it has entries which it has lost.
             let own = *self.writers.keys().next()?;
-            let strand = self.strand(own, place, draft);
-            draft.tell(strand, own, at, at_us, What::Crashed);
+            let strand = self.sequence_of(own, place, draft);
+            draft.add_fact(strand, own, at, at_us, LogFactKind::Crashed);
             return Some(());
         }
 
-        let cause = KnownCause::of(msg).filter(|_| !is_open).and_then(|_| {
+        let cause = KnownElectionCause::of(msg).filter(|_| !is_open).and_then(|_| {
             let own = server(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)?;
-            let strand = self.strand(own, place, draft);
-            draft.tell(strand, own, at, at_us, What::Remark { text: msg.into() });
+            let strand = self.sequence_of(own, place, draft);
+            draft.add_fact(strand, own, at, at_us, LogFactKind::Remark { text: msg.into() });
             Some(())
         });
 
-        let Some((own, who, what)) = sentence(msg, draft) else { return cause };
+        let Some((own, who, what)) = parse_raft_message(msg, draft) else { return cause };
         let (_, known) = self.writers.entry(own).or_default();
         // In a truncated line, a term lower than the previous one has probably lost a digit.
         if is_open && (what.term().is_none() || what.term() < *known) {
@@ -230,109 +244,119 @@ impl EtcdLog {
         }
 
         *known = what.term().or(*known);
-        let strand = self.strand(own, place, draft);
-        draft.tell(strand, who, at, at_us, what);
+        let strand = self.sequence_of(own, place, draft);
+        draft.add_fact(strand, who, at, at_us, what);
         Some(())
     }
 
     /// Records a server's start, and the state that it loaded from its disk.
-    fn start(&mut self, msg: &str, place: Place, draft: &mut Draft) -> Option<()> {
+    fn start(&mut self, msg: &str, place: LogLinePosition, draft: &mut FileFacts) -> Option<()> {
         let form = "newRaft {} [peers: [{}], term: {}, commit: {}, applied: {}, lastindex: {}, lastterm: {}]";
-        let [own, _, term, commit, _, last, _] = parts(msg, form)?;
+        let [own, _, term, commit, _, last, _] = match_pattern(msg, form)?;
         let [term, commit, last] = [term, commit, last].map(|number| number.parse::<u64>().ok());
         let own = server(own, draft)?;
         let term = term?;
-        let found = [What::Term { term }, What::LogEnd { index: last? }, What::Commit { index: commit? }];
+        let found = [
+            LogFactKind::Term { term },
+            LogFactKind::LogEnd { index: last? },
+            LogFactKind::Commit { index: commit? },
+        ];
 
-        let strand = self.strand(own, place, draft);
+        let strand = self.sequence_of(own, place, draft);
         // The new process says "became follower" first, which must not read as the old one stepping down.
-        let follows = What::Role { role: Role::Follower, term };
-        let early = draft.strands[strand].facts.pop_if(|fact| fact.what == follows);
-        draft.tell(strand, own, place.line, place.at_us, What::Started);
+        let follows = LogFactKind::Role { role: ImportedRole::Follower, term };
+        let early = draft.sequences[strand].facts.pop_if(|fact| fact.what == follows);
+        draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Started);
         draft.rebuilds_configuration(strand);
-        found.into_iter().for_each(|what| draft.tell(strand, own, place.line, place.at_us, what));
-        draft.strands[strand].facts.extend(early);
+        found.into_iter().for_each(|what| draft.add_fact(strand, own, place.line, place.at_us, what));
+        draft.sequences[strand].facts.extend(early);
         Some(())
     }
 }
 
 /// Returns the server with this hexadecimal ID. Returns `None` for an invalid ID, or for 0.
-fn server(id: &str, draft: &mut Draft) -> Option<Server> {
+fn server(id: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
     u64::from_str_radix(id, 16).ok().filter(|id| *id != 0).map(|id| draft.server(&format!("{id:x}")))
 }
 
 /// Parses a Raft message into the server that logged it, the server that it is about, and the fact.
-fn sentence(msg: &str, draft: &mut Draft) -> Option<(Server, Server, What)> {
+fn parse_raft_message(msg: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerIndex, LogFactKind)> {
     let mut server = |id: &str| server(id, draft);
     let term = |text: &str| text.split([':', ' ']).next()?.parse::<u64>().ok();
-    if let Some([own, role, at]) = parts(msg, "{} became {} at term {}") {
+    if let Some([own, role, at]) = match_pattern(msg, "{} became {} at term {}") {
         let role = match role {
-            "follower" => Role::Follower,
-            "pre-candidate" => Role::PreCandidate,
-            "candidate" => Role::Candidate,
-            "leader" => Role::Leader,
+            "follower" => ImportedRole::Follower,
+            "pre-candidate" => ImportedRole::PreCandidate,
+            "candidate" => ImportedRole::Candidate,
+            "leader" => ImportedRole::Leader,
             _ => return None,
         };
         let own = server(own)?;
-        return Some((own, own, What::Role { role, term: term(at)? }));
+        return Some((own, own, LogFactKind::Role { role, term: term(at)? }));
     }
 
-    if let Some([own, leader, at]) = parts(msg, "raft.node: {} elected leader {} at term {}") {
+    if let Some([own, leader, at]) = match_pattern(msg, "raft.node: {} elected leader {} at term {}") {
         let own = server(own)?;
         let leader = server(leader)?;
-        return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
+        return (own != leader).then_some((own, own, LogFactKind::Follows { term: term(at)?, leader }));
     }
-    if let Some([own, _, leader, at]) = parts(msg, "raft.node: {} changed leader from {} to {} at term {}") {
+    if let Some([own, _, leader, at]) =
+        match_pattern(msg, "raft.node: {} changed leader from {} to {} at term {}")
+    {
         let own = server(own)?;
         let leader = server(leader)?;
-        return (own != leader).then_some((own, own, What::Follows { term: term(at)?, leader }));
+        return (own != leader).then_some((own, own, LogFactKind::Follows { term: term(at)?, leader }));
     }
 
-    if let Some([own, to]) = parts(msg, "{} starts to transfer leadership to {}") {
+    if let Some([own, to]) = match_pattern(msg, "{} starts to transfer leadership to {}") {
         let own = server(own.split(' ').next()?)?;
-        return Some((own, own, What::Transfer { to: server(to)? }));
+        return Some((own, own, LogFactKind::Transfer { to: server(to)? }));
     }
 
     let renamed = OLD_WORDS.iter().find(|(old, _)| msg.contains(old)).map(|(old, new)| msg.replace(old, new));
     let msg = renamed.as_deref().unwrap_or(msg);
     // Take votes from the candidate's log too, since the voter's own log may be missing.
-    if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp from {} at term {}") {
+    if let Some([own, voter, at]) = match_pattern(msg, "{} received MsgVoteResp from {} at term {}") {
         let own = server(own)?;
         let voter = server(voter)?;
         let term = term(at)?;
-        return Some((own, voter, What::Vote { term, candidate: own, logs: None }));
+        return Some((own, voter, LogFactKind::Vote { term, candidate: own, logs: None }));
     }
-    if let Some([own, voter, at]) = parts(msg, "{} received MsgVoteResp rejection from {} at term {}") {
+    if let Some([own, voter, at]) = match_pattern(msg, "{} received MsgVoteResp rejection from {} at term {}")
+    {
         let own = server(own)?;
         let voter = server(voter)?;
         let term = term(at)?;
-        return Some((own, voter, What::Refused { term, candidate: own }));
+        return Some((own, voter, LogFactKind::Refused { term, candidate: own }));
     }
-    answer(msg, &mut server, term)
+    parse_vote_decision(msg, &mut server, term)
 }
 
 /// Parses a voter's decision, which includes the last entries of both logs.
-fn answer(
+fn parse_vote_decision(
     msg: &str,
-    server: &mut dyn FnMut(&str) -> Option<Server>,
+    server: &mut dyn FnMut(&str) -> Option<ServerIndex>,
     term: impl Fn(&str) -> Option<u64>,
-) -> Option<(Server, Server, What)> {
-    let [own, own_term, own_index, decision, candidate, their_term, their_index, at] =
-        parts(msg, "{} [logterm: {}, index: {}, vote: {}Vote {} [logterm: {}, index: {}] at term {}")?;
+) -> Option<(ServerIndex, ServerIndex, LogFactKind)> {
+    let [own, own_term, own_index, decision, candidate, their_term, their_index, at] = match_pattern(
+        msg,
+        "{} [logterm: {}, index: {}, vote: {}Vote {} [logterm: {}, index: {}] at term {}",
+    )?;
     // Skip the previous vote. The rest holds the decision, and whether it is a PreVote.
     let decision = decision.split_once("] ")?.1;
     let own = server(own)?;
     let term = term(at)?;
     let candidate = server(candidate.split(' ').next_back()?)?;
-    let last = |term: &str, index: &str| Some(Last { term: term.parse().ok()?, index: index.parse().ok()? });
+    let last =
+        |term: &str, index: &str| Some(IndexAndTerm { term: term.parse().ok()?, index: index.parse().ok()? });
     let logs = Some(Box::new([last(own_term, own_index)?, last(their_term, their_index)?]));
 
     match decision {
-        "cast Msg" => Some((own, own, What::Vote { term, candidate, logs })),
+        "cast Msg" => Some((own, own, LogFactKind::Vote { term, candidate, logs })),
         "cast MsgPre" | "rejected MsgPre" | "ignored MsgPre" => {
-            Some((own, own, What::PreVote { term, candidate, granted: decision == "cast MsgPre" }))
+            Some((own, own, LogFactKind::PreVote { term, candidate, granted: decision == "cast MsgPre" }))
         }
-        "rejected Msg" | "ignored Msg" => Some((own, own, What::Refused { term, candidate })),
+        "rejected Msg" | "ignored Msg" => Some((own, own, LogFactKind::Refused { term, candidate })),
         _ => None,
     }
 }

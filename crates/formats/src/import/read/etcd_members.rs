@@ -3,8 +3,8 @@
 //! etcd commits every change, and decides only when it applies one whether it is valid: `ValidateConfigurationChange` in
 //! `server/etcdserver/api/membership/cluster.go`.
 
-use crate::import::draft::Draft;
-use crate::import::proto::{fields, numbers};
+use crate::import::file_facts::FileFacts;
+use crate::import::protobuf::{fields, numbers};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,16 +16,16 @@ const ADD_LEARNER: u64 = 3;
 
 /// A change of one member.
 #[derive(Clone, Debug)]
-pub(super) struct Change {
+pub(super) struct EtcdMemberChange {
     kind: u64,
     id: u64,
-    member: Member,
+    member: EtcdMemberInfo,
 }
 
 /// The member's details, which etcd stores as JSON in a configuration change.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-struct Member {
+struct EtcdMemberInfo {
     name: String,
     #[serde(rename = "peerURLs")]
     urls: Option<Vec<String>>,
@@ -33,7 +33,7 @@ struct Member {
     is_promotion: bool,
 }
 
-impl Change {
+impl EtcdMemberChange {
     /// Returns the ID of the voter that this change adds, if any.
     pub(super) fn adds(&self) -> Option<u64> {
         (self.kind == ADD).then_some(self.id)
@@ -46,22 +46,22 @@ impl Change {
 
 /// Decodes the membership changes in an entry of type 1 (`ConfChange`, which also has the member's name) or 2
 /// (`ConfChangeV2`).
-pub(super) fn changes(kind: u64, body: &[u8], draft: &mut Draft) -> Box<[Change]> {
+pub(super) fn changes(kind: u64, body: &[u8], draft: &mut FileFacts) -> Box<[EtcdMemberChange]> {
     let with_key = |wanted| fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {
         1 if let Some([_, kind, id]) = numbers(body) => {
             let member = with_key(4)
                 .find_map(|(_, context)| serde_json::from_str(str::from_utf8(context.bytes()).ok()?).ok());
-            let member: Member = member.unwrap_or_default();
+            let member: EtcdMemberInfo = member.unwrap_or_default();
             if !member.name.is_empty() {
                 let server = draft.server(&format!("{id:x}"));
-                draft.label(server, &member.name);
+                draft.set_label(server, &member.name);
             }
-            [Change { kind, id, member }].into()
+            [EtcdMemberChange { kind, id, member }].into()
         }
         2 => {
             let all = with_key(2).filter_map(|(_, change)| numbers(change.bytes()));
-            all.map(|[kind, id]| Change { kind, id, member: Member::default() }).collect()
+            all.map(|[kind, id]| EtcdMemberChange { kind, id, member: EtcdMemberInfo::default() }).collect()
         }
         _ => Box::default(),
     }
@@ -75,7 +75,7 @@ pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
 }
 
 #[derive(Default)]
-pub(super) struct Members {
+pub(super) struct EtcdMembership {
     /// `None` if the start of the log is missing, until a snapshot lists the voters.
     pub(super) voters: Option<BTreeSet<u64>>,
     /// The peer URLs of the members whose addition was seen.
@@ -83,17 +83,17 @@ pub(super) struct Members {
     removed: BTreeSet<u64>,
 }
 
-impl Members {
+impl EtcdMembership {
     /// Returns the empty membership before a cluster's first entry.
-    pub(super) fn none() -> Members {
-        Members { voters: Some(BTreeSet::new()), ..Members::default() }
+    pub(super) fn none() -> EtcdMembership {
+        EtcdMembership { voters: Some(BTreeSet::new()), ..EtcdMembership::default() }
     }
 
-    pub(super) fn apply(&mut self, change: &Change) {
+    pub(super) fn apply(&mut self, change: &EtcdMemberChange) {
         if self.refuses(change) {
             return;
         }
-        let Change { kind, id, member } = change;
+        let EtcdMemberChange { kind, id, member } = change;
         if *kind == REMOVE {
             self.urls.remove(id);
             self.removed.insert(*id);
@@ -107,7 +107,7 @@ impl Members {
         }
     }
 
-    fn refuses(&self, Change { kind, id, member }: &Change) -> bool {
+    fn refuses(&self, EtcdMemberChange { kind, id, member }: &EtcdMemberChange) -> bool {
         let others = self.urls.iter().filter(|(other, _)| *other != id).flat_map(|(_, urls)| urls);
         let url_is_taken = others.into_iter().any(|url| member.urls.iter().flatten().any(|own| own == url));
         let is_new = matches!(*kind, ADD | ADD_LEARNER) && !member.is_promotion;

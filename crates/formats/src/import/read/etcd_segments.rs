@@ -1,60 +1,63 @@
 //! Joins the segment files of an etcd write-ahead log, and turns their records into facts. A record's meaning
 //! depends on the earlier segments.
 
-use super::etcd_members::{Change, Members};
+use super::etcd_members::{EtcdMemberChange, EtcdMembership};
 use crate::collections;
 use crate::i18n::say;
-use crate::import::account::{Damage, Kind, Last, Server, What, missing_segment};
-use crate::import::draft::{Draft, StrandId};
+use crate::import::cluster_log::{
+    FileDamage, ImportedEntryKind, IndexAndTerm, LogFactKind, ServerIndex, missing_segment,
+};
+use crate::import::file_facts::{FactSequenceId, FileFacts};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// One file of a write-ahead log.
 #[derive(Debug, Default)]
-pub(in crate::import) struct Segment {
+pub(in crate::import) struct WalSegment {
     /// The IDs of the member and of its cluster.
     pub(super) member: Option<[u64; 2]>,
     /// A segment begins with the checksum that the one before it ended with, and the first with 0.
     pub(super) first_crc: u32,
     pub(super) last_crc: u32,
     /// The records, each with its byte offset.
-    pub(super) records: Vec<(u64, Record)>,
+    pub(super) records: Vec<(u64, WalRecord)>,
 }
 
 #[derive(Debug)]
-pub(super) enum Record {
+pub(super) enum WalRecord {
     Entry {
-        last: Last,
-        kind: Kind,
+        last: IndexAndTerm,
+        kind: ImportedEntryKind,
         content: u64,
-        changes: Box<[Change]>,
+        changes: Box<[EtcdMemberChange]>,
     },
-    State(HardState),
+    State(WalHardState),
     /// The snapshot's last entry, and the voters at that point.
-    Snapshot(Last, Option<Box<[u64]>>),
+    Snapshot(IndexAndTerm, Option<Box<[u64]>>),
     /// A damaged record.
     Skipped,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct HardState {
+pub(super) struct WalHardState {
     pub(super) term: u64,
     pub(super) vote: u64,
     pub(super) commit: u64,
 }
 
-impl Segment {
+impl WalSegment {
     /// Returns a key that sorts segments in log order. Every segment but the first begins with the current
     /// hard state.
     fn position(&self) -> Option<(u64, u64, Option<u64>)> {
         let records = || self.records.iter().map(|(_, record)| record);
-        let state =
-            records().find_map(|record| if let Record::State(state) = record { Some(*state) } else { None });
-        let index = records()
-            .find_map(|record| if let Record::Entry { last, .. } = record { Some(last.index) } else { None });
+        let state = records()
+            .find_map(|record| if let WalRecord::State(state) = record { Some(*state) } else { None });
+        let index = records().find_map(|record| {
+            if let WalRecord::Entry { last, .. } = record { Some(last.index) } else { None }
+        });
         // A segment without a state was cut off at its beginning, and so is the last.
-        let HardState { term, commit, .. } =
-            state.unwrap_or(HardState { term: u64::MAX, vote: 0, commit: 0 });
+        let WalHardState { term, commit, .. } =
+            state.unwrap_or(WalHardState { term: u64::MAX, vote: 0, commit: 0 });
         (self.first_crc != 0).then_some((term, commit, index.or(Some(u64::MAX))))
     }
 }
@@ -62,12 +65,12 @@ impl Segment {
 /// Adds the facts of each write-ahead log segment to its file. Returns a map from each duplicate file to the
 /// longer original.
 pub(in crate::import) fn join_segments(
-    mut files: Vec<(Option<Segment>, &mut Draft)>,
+    mut files: Vec<(Option<WalSegment>, &mut FileFacts)>,
 ) -> BTreeMap<usize, usize> {
-    let mut logs: BTreeMap<[u64; 2], Vec<(usize, Segment)>> = BTreeMap::new();
+    let mut logs: BTreeMap<[u64; 2], Vec<(usize, WalSegment)>> = BTreeMap::new();
     let mut originals = BTreeMap::new();
     for (file, (segment, _)) in files.iter_mut().enumerate() {
-        if let Some(segment @ Segment { member: Some(member), .. }) = segment.take() {
+        if let Some(segment @ WalSegment { member: Some(member), .. }) = segment.take() {
             logs.entry(member).or_default().push((file, segment));
         }
     }
@@ -84,63 +87,63 @@ pub(in crate::import) fn join_segments(
         });
 
         collections::sort_by_key(&mut segments, |(_, segment)| segment.position());
-        let mut log = Log::new(id, &segments);
+        let mut log = WalReplay::new(id, &segments);
         for (number, (file, segment)) in segments.iter().enumerate() {
             let draft = &mut *files[*file].1;
             let own = server(id, draft);
-            let strand = draft.strand(Some(format!("{cluster:x}")), Some(own), number as i64);
-            log.read(segment, &mut Out { draft, strand, own });
+            let strand = draft.add_sequence(Some(format!("{cluster:x}")), Some(own), number as i64);
+            log.read(segment, &mut SegmentFactSink { draft, strand, own });
         }
     }
     originals
 }
 
-fn server(id: u64, draft: &mut Draft) -> Server {
+fn server(id: u64, draft: &mut FileFacts) -> ServerIndex {
     draft.server(&format!("{id:x}"))
 }
 
 /// Receives the facts of one segment.
-struct Out<'a> {
-    draft: &'a mut Draft,
-    strand: StrandId,
-    own: Server,
+struct SegmentFactSink<'a> {
+    draft: &'a mut FileFacts,
+    strand: FactSequenceId,
+    own: ServerIndex,
 }
 
-impl Out<'_> {
-    fn tell(&mut self, at: u64, what: What) {
-        self.draft.tell(self.strand, self.own, at, None, what);
+impl SegmentFactSink<'_> {
+    fn add_fact(&mut self, at: u64, what: LogFactKind) {
+        self.draft.add_fact(self.strand, self.own, at, None, what);
     }
 }
 
 /// A server's state while its write-ahead log is read.
 #[derive(Default)]
-struct Log<'a> {
+struct WalReplay<'a> {
     id: u64,
     /// The checksum at the end of the last segment.
     crc: Option<u32>,
-    state: HardState,
+    state: WalHardState,
     /// The index of the last entry; unknown after a gap.
     last: Option<u64>,
     /// Entries that wait for the next hard state record, with their offsets.
-    waiting: Vec<&'a (u64, Record)>,
-    members: Members,
+    waiting: Vec<&'a (u64, WalRecord)>,
+    members: EtcdMembership,
     /// The changes since the voters were last taken from a snapshot, by index, and how many of them are applied.
-    changes: Vec<(u64, &'a Change)>,
+    changes: Vec<(u64, &'a EtcdMemberChange)>,
     applied: usize,
     /// The index from which on no entry is missing.
     complete_from: Option<u64>,
     /// The voters in all snapshots, and all changes, by index. They show what later became of a change.
     snapshots: BTreeMap<u64, &'a [u64]>,
-    all_changes: BTreeMap<u64, &'a [Change]>,
+    all_changes: BTreeMap<u64, &'a [EtcdMemberChange]>,
 }
 
-impl<'a> Log<'a> {
-    fn new(id: u64, segments: &'a [(usize, Segment)]) -> Log<'a> {
-        let mut log = Log { id, ..Log::default() };
+impl<'a> WalReplay<'a> {
+    fn new(id: u64, segments: &'a [(usize, WalSegment)]) -> WalReplay<'a> {
+        let mut log = WalReplay { id, ..WalReplay::default() };
         for (_, record) in segments.iter().flat_map(|(_, segment)| &segment.records) {
             match record {
-                Record::Snapshot(last, Some(voters)) => drop(log.snapshots.insert(last.index, voters)),
-                Record::Entry { last, changes, .. } if !changes.is_empty() => {
+                WalRecord::Snapshot(last, Some(voters)) => drop(log.snapshots.insert(last.index, voters)),
+                WalRecord::Entry { last, changes, .. } if !changes.is_empty() => {
                     log.all_changes.insert(last.index, changes);
                 }
                 _ => {}
@@ -149,14 +152,14 @@ impl<'a> Log<'a> {
         log
     }
 
-    fn read(&mut self, segment: &'a Segment, out: &mut Out) {
+    fn read(&mut self, segment: &'a WalSegment, out: &mut SegmentFactSink) {
         match self.crc.replace(segment.last_crc) {
             None if segment.first_crc == 0 => {
-                (self.members, self.last, self.complete_from) = (Members::none(), Some(0), Some(1))
+                (self.members, self.last, self.complete_from) = (EtcdMembership::none(), Some(0), Some(1))
             }
             Some(crc) if crc != segment.first_crc => {
-                out.draft.damage.insert(0, Damage { at: 0, what: missing_segment(), usual: true });
-                (self.members, self.last, self.complete_from) = (Members::default(), None, None);
+                out.draft.damage.insert(0, FileDamage { at: 0, what: missing_segment(), usual: true });
+                (self.members, self.last, self.complete_from) = (EtcdMembership::default(), None, None);
                 (self.changes, self.applied) = (Vec::new(), 0);
             }
             _ => {}
@@ -164,9 +167,9 @@ impl<'a> Log<'a> {
 
         for placed @ (at, record) in &segment.records {
             match record {
-                Record::Entry { .. } | Record::Skipped => self.waiting.push(placed),
-                Record::State(state) => self.flush(*at, *state, out),
-                Record::Snapshot(last, voters) => {
+                WalRecord::Entry { .. } | WalRecord::Skipped => self.waiting.push(placed),
+                WalRecord::State(state) => self.flush(*at, *state, out),
+                WalRecord::Snapshot(last, voters) => {
                     self.flush(*at, self.state, out);
                     self.snapshot(*at, *last, voters.as_deref(), out);
                 }
@@ -179,44 +182,46 @@ impl<'a> Log<'a> {
     ///
     /// etcd's `WAL.Save` writes new entries *before* the hard state. Read in that order, a former leader
     /// would seem to overwrite entries in its own term, so the new term is emitted first in such cases.
-    fn flush(&mut self, at: u64, state: HardState, out: &mut Out) {
+    fn flush(&mut self, at: u64, state: WalHardState, out: &mut SegmentFactSink) {
         let old = std::mem::replace(&mut self.state, state);
         let term = state.term;
         let mut entered = term == old.term;
         for (place, record) in std::mem::take(&mut self.waiting) {
-            let Record::Entry { last, kind, content, changes } = record else {
+            let WalRecord::Entry { last, kind, content, changes } = record else {
                 // The damage is already reported, so don't also report the entry as missing.
                 self.last = None;
                 continue;
             };
             if !entered && (self.last.is_some_and(|own| last.index <= own) || last.term > old.term) {
                 entered = true;
-                out.tell(at, What::Term { term });
+                out.add_fact(at, LogFactKind::Term { term });
             }
             self.entry(*place, last.index, changes, out);
-            out.tell(*place, What::Entry { last: *last, kind: *kind, content: *content });
+            out.add_fact(*place, LogFactKind::Entry { last: *last, kind: *kind, content: *content });
         }
 
         if !entered {
-            out.tell(at, What::Term { term });
+            out.add_fact(at, LogFactKind::Term { term });
         }
         if state.vote != 0 && (term, state.vote) != (old.term, old.vote) {
             let candidate = server(state.vote, out.draft);
-            out.tell(at, What::Vote { term, candidate, logs: None });
+            out.add_fact(at, LogFactKind::Vote { term, candidate, logs: None });
         }
         // After a gap, a commitIndex refers to entries that no file has.
         if state.commit != old.commit && self.last.is_some() {
-            out.tell(at, What::Commit { index: state.commit });
-            self.configure(at, state.commit, out);
+            out.add_fact(at, LogFactKind::Commit { index: state.commit });
+            self.apply_committed_changes(at, state.commit, out);
         }
     }
 
-    fn entry(&mut self, at: u64, index: u64, changes: &'a [Change], out: &mut Out) {
+    fn entry(&mut self, at: u64, index: u64, changes: &'a [EtcdMemberChange], out: &mut SegmentFactSink) {
         if let Some(from) =
             self.last.map(|last| last.saturating_add(1)).filter(|next| *next < index && *next > 1)
         {
-            out.draft
-                .damaged(at, say!("foreign-missing-entries", count = index - from, from, to = index - 1));
+            out.draft.report_damage(
+                at,
+                say!("foreign-missing-entries", count = index - from, from, to = index - 1),
+            );
         }
 
         self.last = Some(index);
@@ -225,16 +230,16 @@ impl<'a> Log<'a> {
         self.changes.extend(changes.iter().map(|change| (index, change)));
     }
 
-    fn snapshot(&mut self, at: u64, last: Last, voters: Option<&[u64]>, out: &mut Out) {
+    fn snapshot(&mut self, at: u64, last: IndexAndTerm, voters: Option<&[u64]>, out: &mut SegmentFactSink) {
         if last.index == 0 {
             return;
         }
-        out.tell(at, What::Snapshot { last });
+        out.add_fact(at, LogFactKind::Snapshot { last });
 
         // A snapshot beyond the log's end was received from the leader.
         let is_received = self.last.is_some_and(|own| own < last.index);
         if is_received {
-            (self.members, self.last) = (Members::default(), Some(last.index));
+            (self.members, self.last) = (EtcdMembership::default(), Some(last.index));
             self.complete_from = Some(last.index.saturating_add(1));
             (self.changes, self.applied) = (Vec::new(), 0);
         }
@@ -243,16 +248,17 @@ impl<'a> Log<'a> {
         let is_news = self.members.voters.is_none() && has_the_rest;
         if is_news && let Some(voters) = voters {
             self.changes.retain(|(index, _)| *index > last.index);
-            (self.members, self.applied) = (Members::default(), 0);
+            (self.members, self.applied) = (EtcdMembership::default(), 0);
             self.members.voters = Some(voters.iter().copied().collect());
-            self.configure(at, self.state.commit, out);
-            self.tell_voters(at, out);
+            self.apply_committed_changes(at, self.state.commit, out);
+            self.emit_voters(at, out);
         }
     }
 
     /// Applies the changes that are committed.
-    fn configure(&mut self, at: u64, commit: u64, out: &mut Out) {
-        let votes = |log: &Log| log.members.voters.as_ref().is_some_and(|voters| voters.contains(&log.id));
+    fn apply_committed_changes(&mut self, at: u64, commit: u64, out: &mut SegmentFactSink) {
+        let votes =
+            |log: &WalReplay| log.members.voters.as_ref().is_some_and(|voters| voters.contains(&log.id));
         let voted = votes(self);
         let before = self.applied;
         while let Some((index, change)) = self.changes.get(self.applied).filter(|(index, _)| *index <= commit)
@@ -264,16 +270,16 @@ impl<'a> Log<'a> {
         }
 
         if self.applied > before {
-            self.tell_voters(at, out);
+            self.emit_voters(at, out);
         }
         // etcd never demotes a voter: it removes it.
         if voted && !votes(self) {
-            out.tell(at, What::Left);
+            out.add_fact(at, LogFactKind::Left);
         }
     }
 
     /// Whether the next snapshot lacks a voter that this change adds, although nothing has removed it.
-    fn was_refused(&self, index: u64, change: &Change) -> bool {
+    fn was_refused(&self, index: u64, change: &EtcdMemberChange) -> bool {
         let (Some(id), Some((upto, voters))) = (change.adds(), self.snapshots.range(index..).next()) else {
             return false;
         };
@@ -281,10 +287,10 @@ impl<'a> Log<'a> {
         !voters.contains(&id) && !since.any(|change| change.removes(id))
     }
 
-    fn tell_voters(&self, at: u64, out: &mut Out) {
+    fn emit_voters(&self, at: u64, out: &mut SegmentFactSink) {
         if let Some(voters) = &self.members.voters {
             let voters = voters.iter().map(|id| server(*id, out.draft)).collect();
-            out.draft.voters(out.strand, at, None, voters);
+            out.draft.set_voters(out.strand, at, None, voters);
         }
     }
 }

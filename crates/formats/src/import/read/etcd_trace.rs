@@ -3,30 +3,30 @@
 //! One event a line, with the server's state after it: `state_trace.go` in etcd-io/raft, built with the tag `with_tla`; an example is
 //! `tla/example.ndjson` there. All servers are in one file, in order.
 
-use super::server_log::{LogReader, Record, split_json};
+use super::server_log::{LogReader, ServerLogLine, split_json};
 use crate::collections;
-use crate::import::account::{Message, Role, Server, What};
-use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::cluster_log::{ImportedMessage, ImportedRole, LogFactKind, ServerIndex};
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::collections::HashMap;
 
 #[derive(Deserialize)]
-struct Line<'a> {
+struct EtcdTraceLine<'a> {
     /// Seconds since 1970.
     ts: Option<f64>,
     #[serde(borrow)]
-    event: Event<'a>,
+    event: EtcdTraceEvent<'a>,
 }
 
 #[derive(Deserialize)]
-struct Event<'a> {
+struct EtcdTraceEvent<'a> {
     #[serde(borrow)]
     name: Cow<'a, str>,
     #[serde(borrow)]
     nid: Cow<'a, str>,
     #[serde(borrow)]
-    state: State<'a>,
+    state: EtcdTraceHardState<'a>,
     #[serde(borrow)]
     role: Cow<'a, str>,
     /// The index of the last entry.
@@ -34,11 +34,11 @@ struct Event<'a> {
     #[serde(borrow, default)]
     conf: Vec<Vec<Cow<'a, str>>>,
     #[serde(borrow)]
-    msg: Option<Told<'a>>,
+    msg: Option<EtcdTraceMessage<'a>>,
 }
 
 #[derive(Deserialize)]
-struct State<'a> {
+struct EtcdTraceHardState<'a> {
     term: u64,
     #[serde(borrow)]
     vote: Cow<'a, str>,
@@ -46,7 +46,7 @@ struct State<'a> {
 }
 
 #[derive(Deserialize)]
-struct Told<'a> {
+struct EtcdTraceMessage<'a> {
     #[serde(borrow, rename = "type")]
     kind: Cow<'a, str>,
     term: u64,
@@ -65,58 +65,59 @@ struct Told<'a> {
 
 /// A server's state in its previous trace line, for detecting changes.
 #[derive(Default)]
-struct Before {
+struct PreviousServerState {
     term: u64,
-    role: Option<Role>,
-    vote: Option<Server>,
+    role: Option<ImportedRole>,
+    vote: Option<ServerIndex>,
     commit: Option<u64>,
     log: Option<u64>,
-    voters: Vec<Server>,
+    voters: Vec<ServerIndex>,
 }
 
 #[derive(Default)]
-pub(super) struct EtcdTrace {
-    strand: Option<StrandId>,
-    servers: HashMap<Server, Before>,
+pub(super) struct EtcdTraceReader {
+    strand: Option<FactSequenceId>,
+    servers: HashMap<ServerIndex, PreviousServerState>,
 }
 
-impl LogReader for EtcdTrace {
+impl LogReader for EtcdTraceReader {
     fn is_own(line: &str) -> bool {
         line.contains("\"nid\"") && line.contains("\"event\"")
     }
 
-    fn record(&mut self, Record { text, line: number, .. }: Record, draft: &mut Draft) {
-        let parse = |(_, json)| Line::deserialize(&mut serde_json::Deserializer::from_str(json)).ok();
-        let Some(Line { ts, event }) = split_json(text).and_then(parse) else {
-            return draft.left_out(Left::Lines);
+    fn record(&mut self, ServerLogLine { text, line: number, .. }: ServerLogLine, draft: &mut FileFacts) {
+        let parse =
+            |(_, json)| EtcdTraceLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok();
+        let Some(EtcdTraceLine { ts, event }) = split_json(text).and_then(parse) else {
+            return draft.count_skipped(SkipReason::Lines);
         };
 
-        let strand = *self.strand.get_or_insert_with(|| draft.strand(None, None, 0));
+        let strand = *self.strand.get_or_insert_with(|| draft.add_sequence(None, None, 0));
         let server = draft.server(&event.nid);
         let before = self.servers.entry(server).or_default();
         let at_us = ts.map(|seconds| (seconds * 1e6) as i64);
         if event.name == "InitState" {
-            *before = Before::default();
-            draft.tell(strand, server, number, at_us, What::Started);
+            *before = PreviousServerState::default();
+            draft.add_fact(strand, server, number, at_us, LogFactKind::Started);
         }
 
         // Emit a received message before the state changes that it caused, and a sent message after them.
-        let message = event.msg.as_ref().map(|message| told(message, draft));
+        let message = event.msg.as_ref().map(|message| convert_message(message, draft));
         let received = event.name.starts_with("Receive");
         if received && let Some(message) = message.clone() {
-            draft.tell(strand, server, number, at_us, What::Received { message });
+            draft.add_fact(strand, server, number, at_us, LogFactKind::Received { message });
         }
         for what in before.changes(&event, draft) {
-            draft.tell(strand, server, number, at_us, what);
+            draft.add_fact(strand, server, number, at_us, what);
         }
         if !received && let Some(message) = message {
-            draft.tell(strand, server, number, at_us, What::Sent { message });
+            draft.add_fact(strand, server, number, at_us, LogFactKind::Sent { message });
         }
     }
 }
 
-fn told(message: &Told, draft: &mut Draft) -> Box<Message> {
-    Box::new(Message {
+fn convert_message(message: &EtcdTraceMessage, draft: &mut FileFacts) -> Box<ImportedMessage> {
+    Box::new(ImportedMessage {
         kind: message.kind.as_ref().into(),
         from: draft.server(&message.from),
         to: draft.server(&message.to),
@@ -129,16 +130,16 @@ fn told(message: &Told, draft: &mut Draft) -> Box<Message> {
     })
 }
 
-impl Before {
+impl PreviousServerState {
     /// Returns a fact for each change since the server's previous line, and remembers the new state.
-    fn changes(&mut self, event: &Event, draft: &mut Draft) -> Vec<What> {
-        let Event { state, log, .. } = event;
+    fn changes(&mut self, event: &EtcdTraceEvent, draft: &mut FileFacts) -> Vec<LogFactKind> {
+        let EtcdTraceEvent { state, log, .. } = event;
         let term = state.term;
         let role = match event.role.as_ref() {
-            "StateLeader" => Role::Leader,
-            "StateCandidate" => Role::Candidate,
-            "StatePreCandidate" => Role::PreCandidate,
-            _ => Role::Follower,
+            "StateLeader" => ImportedRole::Leader,
+            "StateCandidate" => ImportedRole::Candidate,
+            "StatePreCandidate" => ImportedRole::PreCandidate,
+            _ => ImportedRole::Follower,
         };
 
         let mut changes = Vec::new();
@@ -146,34 +147,34 @@ impl Before {
         if is_new {
             // A new term clears the vote.
             (self.term, self.vote) = (term, None);
-            changes.push(What::Term { term });
+            changes.push(LogFactKind::Term { term });
         }
         if self.role.replace(role) != Some(role) || is_new {
-            changes.push(What::Role { role, term });
+            changes.push(LogFactKind::Role { role, term });
         }
 
         let vote = (state.vote != "0").then(|| draft.server(&state.vote));
         if vote != self.vote
             && let Some(candidate) = vote
         {
-            changes.push(What::Vote { term, candidate, logs: None });
+            changes.push(LogFactKind::Vote { term, candidate, logs: None });
         }
         self.vote = vote.or(self.vote);
 
         if self.log.replace(*log) != Some(*log) {
-            changes.push(What::LogEnd { index: *log });
+            changes.push(LogFactKind::LogEnd { index: *log });
         }
         if self.commit.replace(state.commit) != Some(state.commit) {
-            changes.push(What::Commit { index: state.commit });
+            changes.push(LogFactKind::Commit { index: state.commit });
         }
 
         // In joint consensus there are two lists: the second is that of the configuration before.
-        let mut voters: Vec<Server> = event.conf.iter().flatten().map(|id| draft.server(id)).collect();
+        let mut voters: Vec<ServerIndex> = event.conf.iter().flatten().map(|id| draft.server(id)).collect();
         collections::sort(&mut voters);
         voters.dedup();
         if !voters.is_empty() && voters != self.voters {
             self.voters.clone_from(&voters);
-            changes.push(What::Voters { voters: voters.into() });
+            changes.push(LogFactKind::Voters { voters: voters.into() });
         }
         changes
     }

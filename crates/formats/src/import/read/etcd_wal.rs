@@ -4,14 +4,14 @@
 //! `walpb/record.proto` and `wal.go` in etcd-io/etcd. A segment is preallocated to 64 MB, and a length of
 //! zero marks its end.
 
-use super::Reader;
+use super::FormatReader;
 use super::etcd_members::{changes, voters_of};
-use super::etcd_segments::{HardState, Record, Segment};
+use super::etcd_segments::{WalHardState, WalRecord, WalSegment};
 use crate::i18n::say;
-use crate::import::account::{Damage, Kind, Last};
-use crate::import::checksums::{CASTAGNOLI, content};
-use crate::import::draft::{Draft, Left, Limit};
-use crate::import::proto::{fields, numbers};
+use crate::import::checksums::{CASTAGNOLI, hash_bytes};
+use crate::import::cluster_log::{FileDamage, ImportedEntryKind, IndexAndTerm};
+use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
+use crate::import::protobuf::{fields, numbers};
 
 /// The most records that are kept of one file.
 const RECORDS_MAX: usize = 2_000_000;
@@ -28,7 +28,7 @@ const CRC: u64 = 4;
 const SNAPSHOT: u64 = 5;
 
 /// Whether `head` begins like a segment: with a record that holds the previous segment's CRC.
-pub(super) fn begins_so(head: &[u8]) -> bool {
+pub(super) fn has_signature(head: &[u8]) -> bool {
     let Some((length, _)) = head.first_chunk().and_then(|frame| frame_of(*frame)) else { return false };
     let record = head.get(8..).and_then(|rest| rest.get(..length)).and_then(fields);
     length < 32
@@ -46,15 +46,15 @@ fn frame_of(frame: [u8; 8]) -> Option<(usize, usize)> {
 }
 
 #[derive(Default)]
-pub(super) struct EtcdWal {
+pub(super) struct EtcdWalReader {
     /// The current byte offset in the file.
     at: u64,
     ended: bool,
-    segment: Segment,
+    segment: WalSegment,
 }
 
-impl Reader for EtcdWal {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+impl FormatReader for EtcdWalReader {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut done = 0;
         while !self.ended {
             let rest = &bytes[done..];
@@ -67,7 +67,7 @@ impl Reader for EtcdWal {
                 break;
             }
             let Some((length, padding)) = frame_of(*frame) else {
-                draft.damaged(self.at, say!("foreign-no-more-records"));
+                draft.report_damage(self.at, say!("foreign-no-more-records"));
                 self.ended = true;
                 break;
             };
@@ -85,20 +85,20 @@ impl Reader for EtcdWal {
         if self.ended { bytes.len() } else { done }
     }
 
-    fn into_segment(self: Box<Self>) -> Option<Segment> {
+    fn into_segment(self: Box<Self>) -> Option<WalSegment> {
         Some(self.segment)
     }
 }
 
-impl EtcdWal {
-    fn cut_off(&mut self, cut: bool, draft: &mut Draft) {
+impl EtcdWalReader {
+    fn cut_off(&mut self, cut: bool, draft: &mut FileFacts) {
         if cut {
-            draft.cut_off(self.at);
+            draft.report_truncation(self.at);
             self.ended = true;
         }
     }
 
-    fn record(&mut self, bytes: &[u8], draft: &mut Draft) {
+    fn record(&mut self, bytes: &[u8], draft: &mut FileFacts) {
         let record = fields(bytes);
         let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
         let kind = field(1).map_or(0, |kind| kind.number());
@@ -112,7 +112,7 @@ impl EtcdWal {
 
         let is_whole = record.is_some() && CASTAGNOLI.of(self.segment.last_crc, data) == crc;
         if !is_whole && self.is_torn(bytes) {
-            draft.damage.push(Damage { at: self.at, what: say!("foreign-torn"), usual: true });
+            draft.damage.push(FileDamage { at: self.at, what: say!("foreign-torn"), usual: true });
             self.ended = true;
             return;
         }
@@ -121,8 +121,11 @@ impl EtcdWal {
         self.segment.last_crc = crc;
         if !is_whole || self.keep(kind, data, draft).is_none() {
             let is_changed = record.is_some() && !is_whole;
-            draft.damaged(self.at, if is_changed { say!("foreign-hash") } else { say!("foreign-no-record") });
-            self.push(Record::Skipped, draft);
+            draft.report_damage(
+                self.at,
+                if is_changed { say!("foreign-hash") } else { say!("foreign-no-record") },
+            );
+            self.push(WalRecord::Skipped, draft);
         }
     }
 
@@ -136,43 +139,43 @@ impl EtcdWal {
             .any(|part| part.len() > 1 && part.iter().all(|byte| *byte == 0))
     }
 
-    fn push(&mut self, record: Record, draft: &mut Draft) {
+    fn push(&mut self, record: WalRecord, draft: &mut FileFacts) {
         match self.segment.records.len() < RECORDS_MAX {
             true => self.segment.records.push((self.at, record)),
-            false => draft.left_out(Left::Beyond(Limit::Records)),
+            false => draft.count_skipped(SkipReason::Beyond(ImportLimit::Records)),
         }
     }
 
     /// Decodes and stores a record. Returns `None` if it is malformed.
-    fn keep(&mut self, kind: u64, data: &[u8], draft: &mut Draft) -> Option<()> {
+    fn keep(&mut self, kind: u64, data: &[u8], draft: &mut FileFacts) -> Option<()> {
         match kind {
             METADATA => self.segment.member = self.segment.member.or(Some(numbers(data)?)),
             ENTRY => self.entry(data, draft)?,
             STATE => {
                 let [term, vote, commit] = numbers(data)?;
-                self.push(Record::State(HardState { term, vote, commit }), draft);
+                self.push(WalRecord::State(WalHardState { term, vote, commit }), draft);
             }
             SNAPSHOT => {
                 let [index, term] = numbers(data)?;
-                self.push(Record::Snapshot(Last { index, term }, voters_of(data)), draft);
+                self.push(WalRecord::Snapshot(IndexAndTerm { index, term }, voters_of(data)), draft);
             }
-            _ => draft.left_out(Left::Details),
+            _ => draft.count_skipped(SkipReason::Details),
         }
         Some(())
     }
 
-    fn entry(&mut self, data: &[u8], draft: &mut Draft) -> Option<()> {
+    fn entry(&mut self, data: &[u8], draft: &mut FileFacts) -> Option<()> {
         let [kind, term, index] = numbers(data)?;
         let body =
             fields(data)?.into_iter().find(|(key, _)| *key == 4).map_or(&[][..], |(_, body)| body.bytes());
-        let content = content(body) ^ kind;
+        let content = hash_bytes(body) ^ kind;
         let changes = changes(kind, body, draft);
         let kind = match (kind, body.is_empty()) {
-            (0, true) => Kind::Noop,
-            (0, false) => Kind::Data,
-            _ => Kind::Configuration,
+            (0, true) => ImportedEntryKind::Noop,
+            (0, false) => ImportedEntryKind::Data,
+            _ => ImportedEntryKind::Configuration,
         };
-        self.push(Record::Entry { last: Last { index, term }, kind, content, changes }, draft);
+        self.push(WalRecord::Entry { last: IndexAndTerm { index, term }, kind, content, changes }, draft);
         Some(())
     }
 }

@@ -4,34 +4,38 @@
 //! are collected first, then attributed to a server where that is certain, and skipped otherwise. Only
 //! candidates log terms and, at level DEBUG, votes.
 
-use super::hashicorp_events::{Event, EventKind, Line, split_text};
-use super::server_log::{JUMP_US, LogReader, Record, Strands};
+use super::hashicorp_events::{HashicorpEvent, HashicorpEventKind, HashicorpLogLine, split_text};
+use super::server_log::{JUMP_US, LogReader, SequencesByServer, ServerLogLine};
 use crate::i18n::say;
-use crate::import::account::{Role, Server, What};
-use crate::import::causes::{ATTEMPT, Consequence, FOLLOWS, LEADS};
-use crate::import::draft::{Draft, Left, Limit};
+use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
+use crate::import::election_causes::{
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ElectionConsequence,
+};
+use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 /// The most events that are kept of one file.
 const EVENTS_MAX: usize = 1_000_000;
 
 #[derive(Default)]
-pub(super) struct Hashicorp {
+pub(super) struct HashicorpLogReader {
     /// The events, grouped by program (such as Vault) and by host or container.
-    sources: BTreeMap<(Option<&'static str>, String), Vec<Event>>,
+    sources: BTreeMap<(Option<&'static str>, String), Vec<HashicorpEvent>>,
     events: usize,
 }
 
-impl LogReader for Hashicorp {
+impl LogReader for HashicorpLogReader {
     fn is_own(line: &str) -> bool {
         line.contains("\"@module\"") && line.contains("raft") || split_text(line).is_some()
     }
 
-    fn record(&mut self, record: Record, draft: &mut Draft) {
-        let Some(line) = Line::of(record) else { return draft.left_out(Left::Lines) };
-        line.addresses().into_iter().for_each(|(id, address)| draft.address(id, address));
+    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts) {
+        let Some(line) = HashicorpLogLine::of(record) else { return draft.count_skipped(SkipReason::Lines) };
+        line.addresses().into_iter().for_each(|(id, address)| draft.add_address(id, address));
         match line.event(record.line) {
-            Some(_) if self.events == EVENTS_MAX => draft.left_out(Left::Beyond(Limit::Events)),
+            Some(_) if self.events == EVENTS_MAX => {
+                draft.count_skipped(SkipReason::Beyond(ImportLimit::Events))
+            }
             Some(mut event) => {
                 self.events += 1;
                 self.sources
@@ -39,25 +43,25 @@ impl LogReader for Hashicorp {
                     .or_default()
                     .push(event);
             }
-            None => draft.left_out(Left::Details),
+            None => draft.count_skipped(SkipReason::Details),
         }
     }
 
-    fn end(&mut self, draft: &mut Draft) {
-        let mut strands = Strands::default();
+    fn end(&mut self, draft: &mut FileFacts) {
+        let mut strands = SequencesByServer::default();
         for ((product, origin), events) in std::mem::take(&mut self.sources) {
             let writers = match events.iter().any(|event| event.address.is_some()) {
                 true => named_writers(&events, draft),
                 false => unnamed_writers(&events, &origin, draft),
             };
 
-            let mut states: HashMap<Server, Writer> = HashMap::new();
+            let mut states: HashMap<ServerIndex, HashicorpServerState> = HashMap::new();
             for (event, own) in events.iter().zip(writers) {
                 let Some(own) = own else {
-                    draft.left_out(if matches!(event.kind, EventKind::Won(None)) {
-                        Left::Details
+                    draft.count_skipped(if matches!(event.kind, HashicorpEventKind::Won(None)) {
+                        SkipReason::Details
                     } else {
-                        Left::Unattributed
+                        SkipReason::Unattributed
                     });
                     continue;
                 };
@@ -65,10 +69,11 @@ impl LogReader for Hashicorp {
                 let strand = strands.of(own, product, event.at_us, draft);
                 let writer = states.entry(own).or_default();
                 if writer.strand.replace(strand) != Some(strand) {
-                    *writer = Writer { strand: Some(strand), ..Writer::default() };
+                    *writer =
+                        HashicorpServerState { strand: Some(strand), ..HashicorpServerState::default() };
                 }
                 for (server, what) in writer.facts(own, event, draft) {
-                    draft.tell(strand, server, event.line, event.at_us, what);
+                    draft.add_fact(strand, server, event.line, event.at_us, what);
                 }
             }
         }
@@ -76,24 +81,28 @@ impl LogReader for Hashicorp {
 }
 
 /// Whether two lines can have been written one right after the other.
-fn are_close(one: &Event, other: &Event) -> bool {
+fn are_close(one: &HashicorpEvent, other: &HashicorpEvent) -> bool {
     one.at_us.zip(other.at_us).is_none_or(|(one, other)| one.abs_diff(other) <= JUMP_US.unsigned_abs())
 }
 
 /// Attributes each event to a server, in a log whose changes of role include an address.
-fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
-    let named: Vec<Option<Server>> =
+fn named_writers(events: &[HashicorpEvent], draft: &mut FileFacts) -> Vec<Option<ServerIndex>> {
+    let named: Vec<Option<ServerIndex>> =
         events.iter().map(|event| event.address.as_deref().map(|address| draft.server_at(address))).collect();
-    let all: BTreeSet<Server> = crate::collections::gathered(named.iter().flatten().copied());
-    let is_role = |event: &Event| {
-        matches!(event.kind, EventKind::Follower | EventKind::Candidate(_) | EventKind::Leader)
+    let all: BTreeSet<ServerIndex> =
+        crate::collections::collect_by_insertion(named.iter().flatten().copied());
+    let is_role = |event: &HashicorpEvent| {
+        matches!(
+            event.kind,
+            HashicorpEventKind::Follower | HashicorpEventKind::Candidate(_) | HashicorpEventKind::Leader
+        )
     };
     let has_stranger = events.iter().any(|event| is_role(event) && event.address.is_none());
     let only = all.first().copied().filter(|_| all.len() == 1 && !has_stranger);
 
     let mut writers = named.clone();
     // The running candidacies: the index of each one's first event, and its term.
-    let mut open: HashMap<Server, (usize, Option<u64>)> = HashMap::new();
+    let mut open: HashMap<ServerIndex, (usize, Option<u64>)> = HashMap::new();
     // For each candidacy, the election lines that can belong to no other.
     let mut claims: HashMap<usize, Vec<usize>> = HashMap::new();
     let mut leader = None;
@@ -108,34 +117,42 @@ fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
                 lines.into_iter().flatten().for_each(|line| writers[line] = Some(own));
                 leader.take_if(|leader| *leader == own);
                 match kind {
-                    EventKind::Candidate(term) => drop(open.insert(own, (at, *term))),
-                    EventKind::Leader => leader = Some(own),
+                    HashicorpEventKind::Candidate(term) => drop(open.insert(own, (at, *term))),
+                    HashicorpEventKind::Leader => leader = Some(own),
                     _ => {}
                 }
             }
-            (EventKind::Won(_), _) if open.is_empty() && matches!(next, Some(EventKind::Leader)) => {
+            (HashicorpEventKind::Won(_), _)
+                if open.is_empty() && matches!(next, Some(HashicorpEventKind::Leader)) =>
+            {
                 writers[at] = named[at + 1];
             }
-            (EventKind::Stands(term, _) | EventKind::Vote(term, _) | EventKind::Won(Some(term)), _) => {
+            (
+                HashicorpEventKind::StartsElection(term, _)
+                | HashicorpEventKind::Vote(term, _)
+                | HashicorpEventKind::Won(Some(term)),
+                _,
+            ) => {
                 let mut candidates = open.values().filter(|(_, own)| *own == Some(*term));
                 if let (Some((begin, _)), None) = (candidates.next(), candidates.next()) {
                     claims.entry(*begin).or_default().push(at);
                 }
             }
-            (EventKind::Start(_), _)
-                if matches!(next, Some(EventKind::Follower)) && (only.is_some() || is_alone(events, at)) =>
+            (HashicorpEventKind::Start(_), _)
+                if matches!(next, Some(HashicorpEventKind::Follower))
+                    && (only.is_some() || is_alone(events, at)) =>
             {
                 writers[at] = named[at + 1];
             }
-            (EventKind::Cause(_, cause), _) => {
+            (HashicorpEventKind::Cause(_, cause), _) => {
                 let follows = matches!(
                     (cause.2, next),
-                    (Consequence::Election, Some(EventKind::Candidate(_)))
-                        | (Consequence::SteppingDown, Some(EventKind::Follower))
+                    (ElectionConsequence::Election, Some(HashicorpEventKind::Candidate(_)))
+                        | (ElectionConsequence::SteppingDown, Some(HashicorpEventKind::Follower))
                 );
                 writers[at] = if follows { named[at + 1] } else { only };
             }
-            (EventKind::Voters(_), _) => writers[at] = leader.or(only),
+            (HashicorpEventKind::Voters(_), _) => writers[at] = leader.or(only),
             _ => {}
         }
     }
@@ -145,24 +162,28 @@ fn named_writers(events: &[Event], draft: &mut Draft) -> Vec<Option<Server>> {
 }
 
 /// Whether no other server starts or becomes a follower right around this start and the line after it.
-fn is_alone(events: &[Event], at: usize) -> bool {
+fn is_alone(events: &[HashicorpEvent], at: usize) -> bool {
     let around = [at.checked_sub(1), Some(at + 2)].into_iter().filter_map(|other| events.get(other?));
     !around
         .filter(|other| are_close(other, &events[at]))
-        .any(|other| matches!(other.kind, EventKind::Start(_) | EventKind::Follower))
+        .any(|other| matches!(other.kind, HashicorpEventKind::Start(_) | HashicorpEventKind::Follower))
 }
 
 /// Attributes each event to a server, in a log that names none: a jump back in time begins another server's
 /// part. Refuses the file if a part can't come from a single server.
-fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Option<Server>> {
-    let goes_on = |one: &Event, next: &Event| {
+fn unnamed_writers(
+    events: &[HashicorpEvent],
+    origin: &str,
+    draft: &mut FileFacts,
+) -> Vec<Option<ServerIndex>> {
+    let goes_on = |one: &HashicorpEvent, next: &HashicorpEvent| {
         one.at_us.zip(next.at_us).is_none_or(|(one, next)| next >= one.saturating_sub(JUMP_US))
     };
     let is_joined = events.chunk_by(goes_on).nth(1).is_some();
     // In joined files, the log of a new server may also begin later than the one before it ends.
-    let is_same = |one: &Event, next: &Event| {
+    let is_same = |one: &HashicorpEvent, next: &HashicorpEvent| {
         goes_on(one, next)
-            && !(is_joined && matches!(&next.kind, EventKind::Start(voters) if voters.is_empty()))
+            && !(is_joined && matches!(&next.kind, HashicorpEventKind::Start(voters) if voters.is_empty()))
     };
 
     let mut writers = Vec::new();
@@ -170,29 +191,29 @@ fn unnamed_writers(events: &[Event], origin: &str, draft: &mut Draft) -> Vec<Opt
         if let Some(line) = second_writer(part) {
             draft.refusal = Some(say!("foreign-several-writers", line = line.to_string()));
         }
-        let own = draft.unnamed(origin, is_joined.then_some(number + 1));
+        let own = draft.unnamed_server(origin, is_joined.then_some(number + 1));
         writers.extend(part.iter().map(|_| Some(own)));
     }
     writers
 }
 
 /// Returns the first line that proves that more than one server wrote these events.
-fn second_writer(events: &[Event]) -> Option<u64> {
+fn second_writer(events: &[HashicorpEvent]) -> Option<u64> {
     let mut leads = false;
     let mut own_id = None;
     let mut stood = 0;
     let found = events.iter().find(|event| match &event.kind {
-        EventKind::Start(_) => {
+        HashicorpEventKind::Start(_) => {
             (leads, stood) = (false, 0);
             false
         }
-        EventKind::Follower => {
+        HashicorpEventKind::Follower => {
             leads = false;
             false
         }
-        EventKind::Candidate(term) => leads || term.is_some_and(|term| term <= stood),
-        EventKind::Leader => std::mem::replace(&mut leads, true),
-        EventKind::Stands(term, id) => {
+        HashicorpEventKind::Candidate(term) => leads || term.is_some_and(|term| term <= stood),
+        HashicorpEventKind::Leader => std::mem::replace(&mut leads, true),
+        HashicorpEventKind::StartsElection(term, id) => {
             stood = *term;
             id.as_ref().is_some_and(|id| *own_id.get_or_insert(id) != id)
         }
@@ -203,14 +224,14 @@ fn second_writer(events: &[Event]) -> Option<u64> {
 
 /// What is known of a server from its lines so far.
 #[derive(Default)]
-struct Writer {
+struct HashicorpServerState {
     strand: Option<usize>,
     /// The server's last known term since it started.
     term: Option<u64>,
     /// The term that the server is trying to win.
-    tries: Option<u64>,
+    attempted_term: Option<u64>,
     /// The term of the last election that the server started.
-    stood: Option<u64>,
+    candidate_term: Option<u64>,
     won: Option<u64>,
     voters: Vec<String>,
     /// Whether the server has logged activity since it last became a follower. If so, its next return is
@@ -218,118 +239,134 @@ struct Writer {
     has_acted: bool,
 }
 
-fn remark(words: &str) -> What {
-    What::Remark { text: words.into() }
+fn remark(words: &str) -> LogFactKind {
+    LogFactKind::Remark { text: words.into() }
 }
 
 /// The remark that a server tries to win a term.
 fn attempt(term: Option<u64>) -> String {
-    term.map_or(ATTEMPT.into(), |term| format!("{ATTEMPT}: term={term}"))
+    term.map_or(ENTERING_CANDIDATE.into(), |term| format!("{ENTERING_CANDIDATE}: term={term}"))
 }
 
-impl Writer {
+impl HashicorpServerState {
     /// Returns the facts that an event implies, each with the server that it is about.
-    fn facts(&mut self, own: Server, event: &Event, draft: &mut Draft) -> Vec<(Server, What)> {
+    fn facts(
+        &mut self,
+        own: ServerIndex,
+        event: &HashicorpEvent,
+        draft: &mut FileFacts,
+    ) -> Vec<(ServerIndex, LogFactKind)> {
         let mut facts = Vec::new();
         match &event.kind {
-            EventKind::Start(voters) => {
-                *self = Writer {
+            HashicorpEventKind::Start(voters) => {
+                *self = HashicorpServerState {
                     strand: self.strand,
                     voters: std::mem::take(&mut self.voters),
-                    ..Writer::default()
+                    ..HashicorpServerState::default()
                 };
-                facts.push(What::Started);
+                facts.push(LogFactKind::Started);
                 // A log without a configuration is empty.
                 facts.extend(if voters.is_empty() {
-                    Some(What::LogEnd { index: 0 })
+                    Some(LogFactKind::LogEnd { index: 0 })
                 } else {
                     self.voters(voters, draft)
                 });
             }
-            EventKind::Voters(voters) => facts.extend(self.voters(voters, draft)),
-            EventKind::Follower => {
-                self.tries = None;
+            HashicorpEventKind::Voters(voters) => facts.extend(self.voters(voters, draft)),
+            HashicorpEventKind::Follower => {
+                self.attempted_term = None;
                 let has_acted = std::mem::take(&mut self.has_acted);
-                let role = self.term.map(|term| What::Role { role: Role::Follower, term });
-                facts.extend(role.or(has_acted.then(|| remark(FOLLOWS))));
+                let role = self.term.map(|term| LogFactKind::Role { role: ImportedRole::Follower, term });
+                facts.extend(role.or(has_acted.then(|| remark(ENTERING_FOLLOWER))));
             }
-            EventKind::Candidate(term) => {
+            HashicorpEventKind::Candidate(term) => {
                 let now = term.and_then(|term| term.checked_sub(1));
                 // The server tries the next term without becoming a follower, so it must have entered the
                 // previous one.
-                if let Some(last) = self.tries.filter(|last| Some(*last) == now) {
-                    facts.extend(self.has_stood(own, last, draft));
+                if let Some(last) = self.attempted_term.filter(|last| Some(*last) == now) {
+                    facts.extend(self.confirm_candidacy(own, last, draft));
                 }
-                (self.tries, self.term, self.has_acted) = (*term, now, true);
-                facts.extend(now.map(|term| What::Term { term }));
+                (self.attempted_term, self.term, self.has_acted) = (*term, now, true);
+                facts.extend(now.map(|term| LogFactKind::Term { term }));
                 facts.push(remark(&attempt(*term)));
             }
-            EventKind::Cause(words, _) => {
+            HashicorpEventKind::Cause(words, _) => {
                 self.has_acted = true;
                 facts.push(remark(words));
             }
-            EventKind::Stands(term, id) => {
+            HashicorpEventKind::StartsElection(term, id) => {
                 id.iter().for_each(|id| draft.identify(own, id));
-                facts.extend(self.stand(own, *term));
+                facts.extend(self.become_candidate(own, *term));
             }
-            EventKind::Vote(term, voter) => {
-                let vote = (draft.server(voter), What::Vote { term: *term, candidate: own, logs: None });
+            HashicorpEventKind::Vote(term, voter) => {
+                let vote =
+                    (draft.server(voter), LogFactKind::Vote { term: *term, candidate: own, logs: None });
                 return self
-                    .has_stood(own, *term, draft)
+                    .confirm_candidacy(own, *term, draft)
                     .into_iter()
                     .map(|what| (own, what))
                     .chain([vote])
                     .collect();
             }
-            EventKind::Won(None) => {}
-            EventKind::Won(Some(term)) => facts.extend(self.win(own, *term, event, draft)),
-            EventKind::Leader => match self.tries.take() {
+            HashicorpEventKind::Won(None) => {}
+            HashicorpEventKind::Won(Some(term)) => facts.extend(self.win(own, *term, event, draft)),
+            HashicorpEventKind::Leader => match self.attempted_term.take() {
                 Some(term) => facts.extend(self.win(own, term, event, draft)),
                 None => {
-                    draft.left_out(Left::Terms);
+                    draft.count_skipped(SkipReason::Terms);
                     // The server leads a later term than its last known one, so forget that.
                     (self.term, self.has_acted) = (None, true);
-                    facts.push(remark(LEADS));
+                    facts.push(remark(ENTERING_LEADER));
                 }
             },
         }
         facts.into_iter().map(|what| (own, what)).collect()
     }
 
-    fn stand(&mut self, own: Server, term: u64) -> Vec<What> {
-        (self.tries, self.term) = (Some(term), Some(term));
-        if self.stood.replace(term) == Some(term) {
+    fn become_candidate(&mut self, own: ServerIndex, term: u64) -> Vec<LogFactKind> {
+        (self.attempted_term, self.term) = (Some(term), Some(term));
+        if self.candidate_term.replace(term) == Some(term) {
             return Vec::new();
         }
-        vec![What::Role { role: Role::Candidate, term }, What::Vote { term, candidate: own, logs: None }]
+        vec![
+            LogFactKind::Role { role: ImportedRole::Candidate, term },
+            LogFactKind::Vote { term, candidate: own, logs: None },
+        ]
     }
 
     /// Records a candidacy that a later line proves. It replaces the logged attempt if there is one;
     /// otherwise its facts are returned.
-    fn has_stood(&mut self, own: Server, term: u64, draft: &mut Draft) -> Vec<What> {
-        let facts = self.stand(own, term);
-        let confirm = |strand| !facts.is_empty() && draft.confirm(strand, &attempt(Some(term)), &facts);
+    fn confirm_candidacy(&mut self, own: ServerIndex, term: u64, draft: &mut FileFacts) -> Vec<LogFactKind> {
+        let facts = self.become_candidate(own, term);
+        let confirm =
+            |strand| !facts.is_empty() && draft.replace_remark(strand, &attempt(Some(term)), &facts);
         if self.strand.is_some_and(confirm) { Vec::new() } else { facts }
     }
 
-    fn win(&mut self, own: Server, term: u64, event: &Event, draft: &mut Draft) -> Vec<What> {
+    fn win(
+        &mut self,
+        own: ServerIndex,
+        term: u64,
+        event: &HashicorpEvent,
+        draft: &mut FileFacts,
+    ) -> Vec<LogFactKind> {
         // Excerpts of one log that do not name their server are recognised by the lines that they share.
         if let Some(at_us) = event.at_us {
-            draft.wrote(own, format!("won {term} at {at_us}"));
+            draft.add_identifying_line(own, format!("won {term} at {at_us}"));
         }
         if self.won.replace(term) == Some(term) {
             return Vec::new();
         }
-        let mut facts = self.has_stood(own, term, draft);
-        facts.push(What::Role { role: Role::Leader, term });
+        let mut facts = self.confirm_candidacy(own, term, draft);
+        facts.push(LogFactKind::Role { role: ImportedRole::Leader, term });
         facts
     }
 
     /// Returns a fact for the configuration, if it has changed.
-    fn voters(&mut self, voters: &[String], draft: &mut Draft) -> Option<What> {
+    fn voters(&mut self, voters: &[String], draft: &mut FileFacts) -> Option<LogFactKind> {
         (self.voters != voters).then(|| {
             self.voters = voters.into();
-            What::Voters { voters: voters.iter().map(|id| draft.server(id)).collect() }
+            LogFactKind::Voters { voters: voters.iter().map(|id| draft.server(id)).collect() }
         })
     }
 }

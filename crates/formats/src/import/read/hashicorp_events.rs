@@ -3,15 +3,15 @@
 //! The messages come from `raft.go` and `api.go` in hashicorp/raft. Since 1.1.2 they have named fields, in
 //! the format of hashicorp/go-hclog. Earlier versions embed the values in the message.
 
-use super::lines::parts;
-use super::server_log::{Record, origin, split_json};
-use crate::import::causes::KnownCause;
-use crate::import::clock::{self, moment};
+use super::lines::match_pattern;
+use super::server_log::{ServerLogLine, origin, split_json};
+use crate::import::election_causes::KnownElectionCause;
+use crate::import::timestamps::{self, parse_timestamp};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
 /// A log line about an election or the membership.
-pub(super) struct Event {
+pub(super) struct HashicorpEvent {
     pub(super) line: u64,
     pub(super) at_us: Option<i64>,
     /// The host, container or pod according to a log collector; empty if unknown.
@@ -20,10 +20,10 @@ pub(super) struct Event {
     pub(super) product: Option<&'static str>,
     /// The address of the logging server, unless it is a wildcard. Only changes of role in text logs have it.
     pub(super) address: Option<String>,
-    pub(super) kind: EventKind,
+    pub(super) kind: HashicorpEventKind,
 }
 
-pub(super) enum EventKind {
+pub(super) enum HashicorpEventKind {
     /// The server starts, with these voters if it has a configuration.
     Start(Vec<String>),
     Follower,
@@ -31,18 +31,18 @@ pub(super) enum EventKind {
     Candidate(Option<u64>),
     Leader,
     /// The server has entered this term as a candidate. At DEBUG level it gives its ID.
-    Stands(u64, Option<String>),
+    StartsElection(u64, Option<String>),
     Vote(u64, String),
     /// The server has won an election. The term is logged since 1.3.10.
     Won(Option<u64>),
     /// The leader changes the set of voters.
     Voters(Vec<String>),
     /// The server logs why it starts an election, steps down or refuses a vote.
-    Cause(String, &'static KnownCause),
+    Cause(String, &'static KnownElectionCause),
 }
 
 /// A log line, split into prefix, logger, time, message and fields.
-pub(super) struct Line<'a> {
+pub(super) struct HashicorpLogLine<'a> {
     prefix: &'a str,
     logger: String,
     at_us: Option<i64>,
@@ -120,14 +120,16 @@ fn is_raft(logger: &str) -> bool {
 
 /// Rewrites a message of hashicorp/raft up to 1.1.1 into its later form.
 fn reworded(text: &str) -> Option<String> {
-    Some(if let Some([node, role, rest]) = parts(text, "Node at {} entering {} state{}") {
+    Some(if let Some([node, role, rest]) = match_pattern(text, "Node at {} entering {} state{}") {
         let term = rest.strip_prefix(" in term ").map(|term| format!(" term={term}")).unwrap_or_default();
         format!("entering {} state: node=\"Node at {node}\"{term}", role.to_lowercase())
-    } else if let Some([from, term, tally]) = parts(text, "Vote granted from {} in term {}. Tally: {}") {
+    } else if let Some([from, term, tally]) =
+        match_pattern(text, "Vote granted from {} in term {}. Tally: {}")
+    {
         format!("vote granted: from={from} term={term} tally={tally}")
-    } else if let Some([index, servers]) = parts(text, "Initial configuration (index={}): {}") {
+    } else if let Some([index, servers]) = match_pattern(text, "Initial configuration (index={}): {}") {
         format!("initial configuration: index={index} servers=\"{servers}\"")
-    } else if let Some([_, servers]) = parts(text, "Updating configuration with {}) to {}") {
+    } else if let Some([_, servers]) = match_pattern(text, "Updating configuration with {}) to {}") {
         format!("updating configuration: servers=\"{servers}\"")
     } else {
         format!("election won: tally={}", text.strip_prefix("Election won. Tally: ")?)
@@ -143,15 +145,15 @@ fn fields_of(object: &Map<String, Value>) -> Vec<(String, String)> {
     object.iter().map(|(name, value)| (name.clone(), text(value))).collect()
 }
 
-impl<'a> Line<'a> {
-    pub(super) fn of(record: Record<'a>) -> Option<Line<'a>> {
+impl<'a> HashicorpLogLine<'a> {
+    pub(super) fn of(record: ServerLogLine<'a>) -> Option<HashicorpLogLine<'a>> {
         match record.text.contains("\"@message\"") {
-            true => Line::of_json(record.text),
-            false => Line::of_json(record.text).or_else(|| Line::of_text(record)),
+            true => HashicorpLogLine::of_json(record.text),
+            false => HashicorpLogLine::of_json(record.text).or_else(|| HashicorpLogLine::of_text(record)),
         }
     }
 
-    fn of_text(record: Record<'a>) -> Option<Line<'a>> {
+    fn of_text(record: ServerLogLine<'a>) -> Option<HashicorpLogLine<'a>> {
         let (prefix, logger, text) = split_text(record.text)?;
         let reworded = reworded(text);
         let text = reworded.as_deref().unwrap_or(text);
@@ -176,10 +178,16 @@ impl<'a> Line<'a> {
         }
 
         let sentence = sentence.trim().trim_end_matches([':', '"']).into();
-        Some(Line { prefix, logger: logger.into(), at_us: clock::last(prefix), sentence, fields })
+        Some(HashicorpLogLine {
+            prefix,
+            logger: logger.into(),
+            at_us: timestamps::last(prefix),
+            sentence,
+            fields,
+        })
     }
 
-    fn of_json(line: &'a str) -> Option<Line<'a>> {
+    fn of_json(line: &'a str) -> Option<HashicorpLogLine<'a>> {
         let (prefix, json) = split_json(line)?;
         let line = object(json)?;
         let text = |names: &[&str]| names.iter().find_map(|name| line.get(*name)?.as_str());
@@ -189,8 +197,8 @@ impl<'a> Line<'a> {
             split_at_sentence(sentence).filter(|(prefix, ..)| prefix.is_empty()).map(|_| "raft")
         })?;
 
-        let at_us = text(&["@timestamp", "time", "ts", "timestamp"]).and_then(moment);
-        Some(Line {
+        let at_us = text(&["@timestamp", "time", "ts", "timestamp"]).and_then(parse_timestamp);
+        Some(HashicorpLogLine {
             prefix,
             logger: logger.into(),
             at_us,
@@ -206,7 +214,7 @@ impl<'a> Line<'a> {
     /// The members in the line's configuration: suffrage, ID and address.
     fn members(&self) -> Option<impl Iterator<Item = [&str; 3]>> {
         let list = self.field("servers").filter(|list| list.ends_with(']'))?;
-        Some(list.split('{').filter_map(|member| parts(member, "Suffrage:{} ID:{} Address:{}}")))
+        Some(list.split('{').filter_map(|member| match_pattern(member, "Suffrage:{} ID:{} Address:{}}")))
     }
 
     fn voters(&self) -> Option<Vec<String>> {
@@ -223,14 +231,16 @@ impl<'a> Line<'a> {
         let named =
             [("from", "address"), ("leader-id", "leader-address"), ("last-leader-id", "last-leader-addr")];
         let named = named.iter().filter_map(|(id, address)| self.field(id).zip(self.field(address)));
-        let peers = ["peer", "target"].iter().filter_map(|name| parts(self.field(name)?, "{{} {} {}}"));
+        let peers =
+            ["peer", "target"].iter().filter_map(|name| match_pattern(self.field(name)?, "{{} {} {}}"));
         let members = peers.chain(self.members().into_iter().flatten()).map(|[_, id, address]| (id, address));
         named.chain(members).filter(|(id, address)| !id.is_empty() && names_host(address)).collect()
     }
 
     /// Returns the message, with the peer that it concerns appended.
     fn with_peer(&self) -> String {
-        let target = self.field("peer").and_then(|peer| parts(peer, "{{} {} {}}")).map(|[_, id, _]| id);
+        let target =
+            self.field("peer").and_then(|peer| match_pattern(peer, "{{} {} {}}")).map(|[_, id, _]| id);
         let named = ["last-leader-id", "last-leader-addr", "last-leader", "from", "candidate"];
         let peer =
             target.or_else(|| named.iter().find_map(|name| self.field(name).filter(|it| !it.is_empty())));
@@ -238,19 +248,22 @@ impl<'a> Line<'a> {
     }
 
     /// Returns the line's event, or `None` if the line is irrelevant.
-    pub(super) fn event(&self, line: u64) -> Option<Event> {
+    pub(super) fn event(&self, line: u64) -> Option<HashicorpEvent> {
         let term = self.field("term").and_then(|term| term.parse().ok());
         let kind = match self.sentence.as_str() {
-            "initial configuration" => EventKind::Start(self.voters()?),
-            "updating configuration" => EventKind::Voters(self.voters()?),
-            "entering follower state" => EventKind::Follower,
-            "entering candidate state" => EventKind::Candidate(term),
-            "entering leader state" => EventKind::Leader,
-            "pre-vote successful, starting election" => EventKind::Stands(term?, None),
-            "voting for self" => EventKind::Stands(term?, self.field("id").map(String::from)),
-            "vote granted" => EventKind::Vote(term?, self.field("from")?.into()),
-            "election won" => EventKind::Won(term),
-            sentence => KnownCause::of(sentence).map(|cause| EventKind::Cause(self.with_peer(), cause))?,
+            "initial configuration" => HashicorpEventKind::Start(self.voters()?),
+            "updating configuration" => HashicorpEventKind::Voters(self.voters()?),
+            "entering follower state" => HashicorpEventKind::Follower,
+            "entering candidate state" => HashicorpEventKind::Candidate(term),
+            "entering leader state" => HashicorpEventKind::Leader,
+            "pre-vote successful, starting election" => HashicorpEventKind::StartsElection(term?, None),
+            "voting for self" => {
+                HashicorpEventKind::StartsElection(term?, self.field("id").map(String::from))
+            }
+            "vote granted" => HashicorpEventKind::Vote(term?, self.field("from")?.into()),
+            "election won" => HashicorpEventKind::Won(term),
+            sentence => KnownElectionCause::of(sentence)
+                .map(|cause| HashicorpEventKind::Cause(self.with_peer(), cause))?,
         };
 
         let node = ["node", "follower", "leader"].into_iter().find_map(|name| self.field(name));
@@ -259,14 +272,14 @@ impl<'a> Line<'a> {
             return None;
         }
         let address = node
-            .filter(|_| !matches!(kind, EventKind::Cause(..)))
-            .and_then(|node| parts(node, "Node at {} ["));
+            .filter(|_| !matches!(kind, HashicorpEventKind::Cause(..)))
+            .and_then(|node| match_pattern(node, "Node at {} ["));
         let address =
             address.map(|[address]| address).filter(|address| names_host(address)).map(String::from);
 
         let products = [("nomad", "Nomad"), ("agent.", "Consul"), ("storage.", "Vault"), ("ha.", "Vault")];
         let product =
             products.iter().find(|(begin, _)| self.logger.starts_with(begin)).map(|(_, name)| *name);
-        Some(Event { line, at_us: self.at_us, origin: origin(self.prefix), product, address, kind })
+        Some(HashicorpEvent { line, at_us: self.at_us, origin: origin(self.prefix), product, address, kind })
     }
 }

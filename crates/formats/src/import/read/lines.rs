@@ -1,7 +1,7 @@
 //! Splits streamed text into lines, or JSON objects, for the readers of line-based formats.
 
-use super::Reader;
-use crate::import::draft::{Draft, Left, Limit};
+use super::FormatReader;
+use crate::import::file_facts::{FileFacts, ImportLimit, SkipReason};
 use crate::import::input::{to_text, without_colours};
 
 /// The longest line that is read, in bytes.
@@ -15,19 +15,19 @@ pub(super) trait LineReader {
     const JSON: bool = false;
 
     /// Reads a line, without its line break and colour codes. `number` counts from 1.
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft);
+    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts);
 
     /// Reads a last line that has no line break, and so may be truncated.
-    fn open_line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         self.line(line, number, draft);
     }
 
     /// Called after the last line.
-    fn end(&mut self, _draft: &mut Draft) {}
+    fn end(&mut self, _draft: &mut FileFacts) {}
 }
 
 /// Cuts a file into lines.
-pub(super) struct Lines<R> {
+pub(super) struct LineSplitter<R> {
     pub(super) reader: R,
     /// The number of line breaks so far.
     breaks: u64,
@@ -36,21 +36,21 @@ pub(super) struct Lines<R> {
 }
 
 /// The result of looking for a JSON object at the start of the input.
-enum Object {
+enum JsonObjectSpan {
     /// The byte range of an object that is pretty-printed or a member of an array.
     At(usize, usize),
     Incomplete,
     None,
 }
 
-impl<R: LineReader> Lines<R> {
-    pub(super) fn new(reader: R) -> Lines<R> {
-        Lines { reader, breaks: 0, too_long: false }
+impl<R: LineReader> LineSplitter<R> {
+    pub(super) fn new(reader: R) -> LineSplitter<R> {
+        LineSplitter { reader, breaks: 0, too_long: false }
     }
 
-    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut Draft) {
+    fn line(&mut self, line: &[u8], is_open: bool, draft: &mut FileFacts) {
         if std::mem::take(&mut self.too_long) || line.len() > LINE_MAX {
-            return draft.left_out(Left::Beyond(Limit::LineLength));
+            return draft.count_skipped(SkipReason::Beyond(ImportLimit::LineLength));
         }
 
         let text = to_text(line);
@@ -63,16 +63,16 @@ impl<R: LineReader> Lines<R> {
     }
 
     /// Reads one line or object, and returns its length; 0 if it is incomplete.
-    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+    fn next(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let breaks = |bytes: &[u8]| bytes.iter().filter(|byte| **byte == b'\n').count() as u64;
-        match if R::JSON && !self.too_long { object(bytes) } else { Object::None } {
-            Object::At(from, to) => {
+        match if R::JSON && !self.too_long { find_json_object(bytes) } else { JsonObjectSpan::None } {
+            JsonObjectSpan::At(from, to) => {
                 self.breaks += breaks(&bytes[..from]);
                 self.line(&bytes[from..to], false, draft);
                 self.breaks += breaks(&bytes[from..to]);
                 return to;
             }
-            Object::Incomplete if !last => return 0,
+            JsonObjectSpan::Incomplete if !last => return 0,
             _ => {}
         }
 
@@ -91,8 +91,8 @@ impl<R: LineReader> Lines<R> {
     }
 }
 
-impl<R: LineReader> Reader for Lines<R> {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+impl<R: LineReader> FormatReader for LineSplitter<R> {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut done = 0;
         while done < bytes.len() {
             match self.next(&bytes[done..], last, draft) {
@@ -108,17 +108,17 @@ impl<R: LineReader> Reader for Lines<R> {
 }
 
 /// Finds a JSON object that follows `[` or `,`, or whose first line is only its brace.
-fn object(bytes: &[u8]) -> Object {
+fn find_json_object(bytes: &[u8]) -> JsonObjectSpan {
     let (begin, is_member) = match bytes.trim_ascii_start() {
-        _ if bytes.starts_with(b"\n") => return Object::None,
+        _ if bytes.starts_with(b"\n") => return JsonObjectSpan::None,
         [b'[' | b',', rest @ ..] => (rest.trim_ascii_start(), true),
         begin => (begin, false),
     };
     let from = bytes.len() - begin.len();
     match begin {
-        [] | [b'{'] if bytes.len() < LINE_MAX => return Object::Incomplete,
+        [] | [b'{'] if bytes.len() < LINE_MAX => return JsonObjectSpan::Incomplete,
         [b'{', next, ..] if is_member || *next == b'\n' => {}
-        _ => return Object::None,
+        _ => return JsonObjectSpan::None,
     }
 
     let mut depth = 0;
@@ -126,25 +126,25 @@ fn object(bytes: &[u8]) -> Object {
     let mut escaped = false;
     for (at, byte) in begin.iter().enumerate().take(LINE_MAX) {
         match byte {
-            b'\n' if in_string => return Object::None,
+            b'\n' if in_string => return JsonObjectSpan::None,
             _ if escaped => escaped = false,
             b'\\' => escaped = true,
             b'"' => in_string = !in_string,
             _ if in_string => {}
             // An object that was cut off ends where the next one begins.
-            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => return Object::None,
+            b'{' if depth == DEPTH_MAX || at > 0 && begin[at - 1] == b'\n' => return JsonObjectSpan::None,
             b'{' => depth += 1,
-            b'}' if depth == 1 => return Object::At(from, from + at + 1),
+            b'}' if depth == 1 => return JsonObjectSpan::At(from, from + at + 1),
             b'}' => depth -= 1,
             _ => {}
         }
     }
-    if begin.len() < LINE_MAX { Object::Incomplete } else { Object::None }
+    if begin.len() < LINE_MAX { JsonObjectSpan::Incomplete } else { JsonObjectSpan::None }
 }
 
 /// Matches `text` against a pattern, like `scanf`, and returns the text of each `{}`. A placeholder extends
 /// to the pattern's next literal, or else to the end.
-pub(super) fn parts<'a, const N: usize>(text: &'a str, pattern: &str) -> Option<[&'a str; N]> {
+pub(super) fn match_pattern<'a, const N: usize>(text: &'a str, pattern: &str) -> Option<[&'a str; N]> {
     let mut words = pattern.split("{}");
     let mut rest = text.strip_prefix(words.next()?)?;
     let mut found = [""; N];
@@ -163,9 +163,12 @@ mod tests {
 
     #[test]
     fn parts_stand_where_the_pattern_leaves_room() {
-        assert_eq!(parts("a1 became leader at term 2", "{} became leader at term {}"), Some(["a1", "2"]));
-        assert_eq!(parts("x [y: 1] z", "x [y: {}]"), Some(["1"]));
-        assert_eq!(parts::<1>("x [y: 1", "x [y: {}]"), None);
-        assert_eq!(parts::<1>("y", "x{}"), None);
+        assert_eq!(
+            match_pattern("a1 became leader at term 2", "{} became leader at term {}"),
+            Some(["a1", "2"])
+        );
+        assert_eq!(match_pattern("x [y: 1] z", "x [y: {}]"), Some(["1"]));
+        assert_eq!(match_pattern::<1>("x [y: 1", "x [y: {}]"), None);
+        assert_eq!(match_pattern::<1>("y", "x{}"), None);
     }
 }

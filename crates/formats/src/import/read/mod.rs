@@ -9,33 +9,33 @@ mod etcd_wal;
 mod hashicorp;
 mod hashicorp_events;
 mod lines;
+mod mit_tester;
 mod nats;
+mod nats_status;
 mod ovsdb;
 mod pysyncobj;
-mod raftz;
 mod server_log;
 mod shiviz;
-mod tester;
 mod tla;
 
-pub(super) use etcd_segments::{Segment, join_segments};
+pub(super) use etcd_segments::{WalSegment, join_segments};
 
-use super::account::System;
-use super::draft::Draft;
-use crate::file_type::{Kind, recognise};
-use crate::i18n::{Said, say};
-use lines::Lines;
+use super::cluster_log::LogFormat;
+use super::file_facts::FileFacts;
+use crate::file_type::{FileType, recognise};
+use crate::i18n::{LocalizedText, say};
+use lines::LineSplitter;
 use serde_json::Value;
-use server_log::{LogReader, ServerLog};
+use server_log::{LogReader, ServerLogPreprocessor};
 
 /// A streaming parser for one file format.
-pub(super) trait Reader {
+pub(super) trait FormatReader {
     /// Parses buffered input, and returns the number of bytes consumed; 0 means that it needs more. `last`
     /// marks the end of the file.
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize;
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize;
 
     /// The records that have to wait for the other files of a write-ahead log.
-    fn into_segment(self: Box<Self>) -> Option<Segment> {
+    fn into_segment(self: Box<Self>) -> Option<WalSegment> {
         None
     }
 }
@@ -49,56 +49,59 @@ const DOCUMENT_MAX: usize = 64 << 20;
 const VALUES_MAX: usize = 2_000_000;
 
 /// Detects a binary format from a file's first bytes.
-pub(super) fn binary_system(head: &[u8]) -> Option<System> {
-    let wal = etcd_wal::begins_so(head).then_some(System::EtcdWal);
-    wal.or(pysyncobj::begins_so(head).then_some(System::PySyncObj))
+pub(super) fn binary_system(head: &[u8]) -> Option<LogFormat> {
+    let wal = etcd_wal::has_signature(head).then_some(LogFormat::EtcdWal);
+    wal.or(pysyncobj::has_signature(head).then_some(LogFormat::PySyncObj))
 }
 
 /// Detects a text format from the start of a file.
 ///
 /// # Errors
 /// When the format is unsupported. The message says what the file is, and what to do with it.
-pub(super) fn text_system(head: &str) -> Result<System, Said> {
+pub(super) fn text_system(head: &str) -> Result<LogFormat, LocalizedText> {
     let kind = recognise(head);
     Ok(match kind {
-        Kind::Ovsdb => System::Ovsdb,
-        Kind::NatsStatus => System::NatsStatus,
-        Kind::Shiviz => System::Shiviz,
-        Kind::Porcupine if head.trim_start().starts_with('<') => System::Tester,
-        Kind::Tlc => System::Tlc,
-        Kind::TlcJson => System::TlcJson,
-        Kind::Itf => System::Itf,
+        FileType::Ovsdb => LogFormat::Ovsdb,
+        FileType::NatsStatus => LogFormat::NatsStatus,
+        FileType::Shiviz => LogFormat::Shiviz,
+        FileType::Porcupine if head.trim_start().starts_with('<') => LogFormat::Tester,
+        FileType::Tlc => LogFormat::Tlc,
+        FileType::TlcJson => LogFormat::TlcJson,
+        FileType::Itf => LogFormat::Itf,
         // A value in one of our own files may quote a log.
-        Kind::Run | Kind::Trace | Kind::Words | Kind::Hunt | Kind::Way => return Err(not_read(kind, head)),
+        FileType::Run | FileType::Trace | FileType::Words | FileType::Hunt | FileType::Way => {
+            return Err(not_read(kind, head));
+        }
         _ if let Some(system) = log_system(head) => system,
-        Kind::EtcdLog => System::EtcdLog,
-        Kind::EtcdTrace => System::EtcdTrace,
-        Kind::Nats => System::Nats,
-        Kind::Hashicorp => System::Hashicorp,
+        FileType::EtcdLog => LogFormat::EtcdLog,
+        FileType::EtcdTrace => LogFormat::EtcdTrace,
+        FileType::Nats => LogFormat::Nats,
+        FileType::Hashicorp => LogFormat::Hashicorp,
         _ => return Err(not_read(kind, head)),
     })
 }
 
 /// Returns the system that wrote the most lines of `head`, if any line is recognised.
-fn log_system(head: &str) -> Option<System> {
+fn log_system(head: &str) -> Option<LogFormat> {
     let lines = server_log::lines_of(head);
     let count = |is_own: fn(&str) -> bool| lines.iter().filter(|line| is_own(line)).count();
     let counts = [
-        (count(etcd_log::EtcdLog::is_own), System::EtcdLog),
-        (count(etcd_trace::EtcdTrace::is_own), System::EtcdTrace),
-        (count(hashicorp::Hashicorp::is_own), System::Hashicorp),
-        (count(nats::Nats::is_own), System::Nats),
+        (count(etcd_log::EtcdLogReader::is_own), LogFormat::EtcdLog),
+        (count(etcd_trace::EtcdTraceReader::is_own), LogFormat::EtcdTrace),
+        (count(hashicorp::HashicorpLogReader::is_own), LogFormat::Hashicorp),
+        (count(nats::NatsLogReader::is_own), LogFormat::Nats),
     ];
     counts.into_iter().max().filter(|(count, _)| *count > 0).map(|(_, system)| system)
 }
 
 /// Returns a message that names the system, if `head` is the start of one of [`OTHER_LOGS`].
-pub(super) fn other_log(head: &str) -> Option<Said> {
+pub(super) fn other_log(head: &str) -> Option<LocalizedText> {
     let (system, _) = OTHER_LOGS.iter().find(|(_, words)| head.contains(words))?;
-    matches!(recognise(head), Kind::Text | Kind::Json).then(|| say!("foreign-other-log", system = *system))
+    matches!(recognise(head), FileType::Text | FileType::Json)
+        .then(|| say!("foreign-other-log", system = *system))
 }
 
-fn not_read(kind: Kind, head: &str) -> Said {
+fn not_read(kind: FileType, head: &str) -> LocalizedText {
     let several = head.contains("\n{\"wavetank\":").then(|| say!("foreign-several-runs"));
     other_log(head)
         .or(several)
@@ -106,26 +109,28 @@ fn not_read(kind: Kind, head: &str) -> Said {
 }
 
 /// Creates the reader for a format. `head` is the start of the file's text.
-pub(super) fn reader(system: System, head: &str) -> Box<dyn Reader> {
+pub(super) fn reader(system: LogFormat, head: &str) -> Box<dyn FormatReader> {
     match system {
-        System::Ovsdb => Box::new(ovsdb::Ovsdb::default()),
-        System::EtcdWal => Box::new(etcd_wal::EtcdWal::default()),
-        System::EtcdLog => Box::new(ServerLog::<etcd_log::EtcdLog>::reader(head)),
-        System::EtcdTrace => Box::new(ServerLog::<etcd_trace::EtcdTrace>::reader(head)),
-        System::Nats => Box::new(ServerLog::<nats::Nats>::reader(head)),
-        System::NatsStatus => Box::new(raftz::Raftz),
-        System::PySyncObj => Box::new(pysyncobj::PySyncObj::default()),
-        System::Hashicorp => Box::new(ServerLog::<hashicorp::Hashicorp>::reader(head)),
-        System::Shiviz => Box::new(Lines::new(shiviz::Shiviz::default())),
-        System::Tester => Box::new(tester::Tester),
-        System::Tlc => Box::new(Lines::new(tla::Tlc::default())),
-        System::TlcJson | System::Itf => Box::new(tla::Trace),
+        LogFormat::Ovsdb => Box::new(ovsdb::OvsdbReader::default()),
+        LogFormat::EtcdWal => Box::new(etcd_wal::EtcdWalReader::default()),
+        LogFormat::EtcdLog => Box::new(ServerLogPreprocessor::<etcd_log::EtcdLogReader>::reader(head)),
+        LogFormat::EtcdTrace => Box::new(ServerLogPreprocessor::<etcd_trace::EtcdTraceReader>::reader(head)),
+        LogFormat::Nats => Box::new(ServerLogPreprocessor::<nats::NatsLogReader>::reader(head)),
+        LogFormat::NatsStatus => Box::new(nats_status::NatsStatusReader),
+        LogFormat::PySyncObj => Box::new(pysyncobj::PySyncObjReader::default()),
+        LogFormat::Hashicorp => {
+            Box::new(ServerLogPreprocessor::<hashicorp::HashicorpLogReader>::reader(head))
+        }
+        LogFormat::Shiviz => Box::new(LineSplitter::new(shiviz::ShivizReader::default())),
+        LogFormat::Tester => Box::new(mit_tester::MitTesterReader),
+        LogFormat::Tlc => Box::new(LineSplitter::new(tla::TlcOutputReader::default())),
+        LogFormat::TlcJson | LogFormat::Itf => Box::new(tla::TlaJsonReader),
     }
 }
 
 /// Parses a file that is one JSON value. Returns `None` until the file is complete, or after recording an
 /// error.
-fn document(bytes: &[u8], last: bool, draft: &mut Draft) -> Option<Value> {
+fn document(bytes: &[u8], last: bool, draft: &mut FileFacts) -> Option<Value> {
     let values = || bytes.iter().filter(|byte| b",[{".contains(byte)).count();
     if bytes.len() > DOCUMENT_MAX || last && values() > VALUES_MAX {
         draft.refusal =
@@ -133,5 +138,5 @@ fn document(bytes: &[u8], last: bool, draft: &mut Draft) -> Option<Value> {
         return None;
     }
     let parsed = last.then(|| serde_json::from_str(&super::input::to_text(bytes)))?;
-    parsed.map_err(|why| draft.damaged(why.line() as u64, say!("foreign-no-json"))).ok()
+    parsed.map_err(|why| draft.report_damage(why.line() as u64, say!("foreign-no-json"))).ok()
 }

@@ -3,72 +3,76 @@
 //!
 //! The messages come from `server/raft.go` in nats-io/nats-server. Tested with 2.9.10 and 2.15.1.
 
-use super::lines::parts;
-use super::server_log::{LogReader, PendingNames, Record, Strands};
-use crate::import::account::{Role, Server, What};
-use crate::import::causes::KnownCause;
-use crate::import::clock;
-use crate::import::draft::{Draft, Left, StrandId};
+use super::lines::match_pattern;
+use super::server_log::{LogReader, PendingServerNames, SequencesByServer, ServerLogLine};
+use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
+use crate::import::election_causes::KnownElectionCause;
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
+use crate::import::timestamps;
 use std::collections::HashMap;
 
 /// The most requests for votes, and the most names, that are remembered.
 const REMEMBERED_MAX: usize = 1024;
 
 #[derive(Default)]
-pub(super) struct Nats {
-    strands: Strands,
-    groups: HashMap<StrandId, Group>,
-    pending: PendingNames,
+pub(super) struct NatsLogReader {
+    strands: SequencesByServer,
+    groups: HashMap<FactSequenceId, NatsRaftGroup>,
+    pending: PendingServerNames,
     /// The servers' names, by the IDs that Raft has for them.
     names: HashMap<String, String>,
 }
 
 /// A Raft group as one server sees it.
 #[derive(Default)]
-struct Group {
+struct NatsRaftGroup {
     /// The term of the server's election, while it is a candidate.
-    stands_in: Option<u64>,
+    candidate_term: Option<u64>,
     /// The server's highest known term, and whether it was seen since the last start.
     reached: Option<(u64, bool)>,
     /// The term and candidate of each unanswered vote request, by its reply address.
-    asked: HashMap<String, (u64, Server)>,
+    asked: HashMap<String, (u64, ServerIndex)>,
 }
 
-impl LogReader for Nats {
+impl LogReader for NatsLogReader {
     fn is_own(line: &str) -> bool {
-        parts::<3>(line, "{}RAFT [{} - {}] ").is_some()
+        match_pattern::<3>(line, "{}RAFT [{} - {}] ").is_some()
             || ["[INF]   Name: ", "[INF]   Node: ", "[INF] Starting nats-server"]
                 .iter()
                 .any(|sign| line.contains(sign))
     }
 
-    fn record(&mut self, Record { text, line, is_open }: Record, draft: &mut Draft) {
-        let Some([head, peer, group, said]) = parts(text, "{}RAFT [{} - {}] {}") else {
+    fn record(&mut self, ServerLogLine { text, line, is_open }: ServerLogLine, draft: &mut FileFacts) {
+        let Some([head, peer, group, said]) = match_pattern(text, "{}RAFT [{} - {}] {}") else {
             self.name(text);
-            return draft.left_out(Left::Lines);
+            return draft.count_skipped(SkipReason::Lines);
         };
 
         // The prefix looks like `[1234] 2026/12/18 18:48:03.496114 [DBG]`. Its time is optional.
-        let at_us = clock::last(head);
+        let at_us = timestamps::last(head);
         let own = draft.server(peer);
         let said = said.trim_end();
         if let Some(name) = self.names.get(peer) {
-            draft.label(own, name);
+            draft.set_label(own, name);
         }
 
         let strand = self.strands.of(own, Some(group), at_us, draft);
         let is_cut = is_open && said.matches('{').count() != said.matches('}').count();
-        let facts = if is_cut { None } else { self.groups.entry(strand).or_default().raft(own, said, draft) };
+        let facts = if is_cut {
+            None
+        } else {
+            self.groups.entry(strand).or_default().parse_message(own, said, draft)
+        };
         match facts {
             Some(facts) => {
-                facts.into_iter().for_each(|(server, what)| draft.tell(strand, server, line, at_us, what))
+                facts.into_iter().for_each(|(server, what)| draft.add_fact(strand, server, line, at_us, what))
             }
-            None => draft.left_out(Left::Details),
+            None => draft.count_skipped(SkipReason::Details),
         }
     }
 }
 
-impl Nats {
+impl NatsLogReader {
     fn name(&mut self, text: &str) {
         if let Some((prefix, name)) = text.split_once("[INF]   Name: ") {
             self.pending.state(prefix, name.trim());
@@ -86,26 +90,35 @@ fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     fields.filter_map(|field| field.split_once(':')).find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
-impl Group {
+impl NatsRaftGroup {
     /// Returns the facts in a log message, each with its server, or `None` if the message is irrelevant.
-    fn raft(&mut self, own: Server, said: &str, draft: &mut Draft) -> Option<Vec<(Server, What)>> {
+    fn parse_message(
+        &mut self,
+        own: ServerIndex,
+        said: &str,
+        draft: &mut FileFacts,
+    ) -> Option<Vec<(ServerIndex, LogFactKind)>> {
         let number = |name| field(said, name)?.parse::<u64>().ok();
         let fact = if said.starts_with("Started (") {
-            (self.stands_in, self.reached) = (None, self.reached.map(|(term, _)| (term, false)));
-            (own, What::Started)
+            (self.candidate_term, self.reached) = (None, self.reached.map(|(term, _)| (term, false)));
+            (own, LogFactKind::Started)
         } else if said == "Switching to leader" {
             // A log that begins after the election does not say in which term it was.
-            (own, What::Role { role: Role::Leader, term: self.stands_in.take()? })
+            (own, LogFactKind::Role { role: ImportedRole::Leader, term: self.candidate_term.take()? })
         } else if said == "Switching to follower" {
-            self.stands_in = None;
+            self.candidate_term = None;
             let (term, _) = self.reached.filter(|(_, is_current)| *is_current)?;
-            (own, What::Role { role: Role::Follower, term })
+            (own, LogFactKind::Role { role: ImportedRole::Follower, term })
         } else if said.starts_with("Sending out voteRequest") {
             let term = number("term")?;
             let index = number("lastIndex")?;
-            (self.stands_in, self.reached) = (Some(term), Some((term, true)));
-            let vote = What::Vote { term, candidate: own, logs: None };
-            let stands = [What::Role { role: Role::Candidate, term }, What::LogEnd { index }, vote];
+            (self.candidate_term, self.reached) = (Some(term), Some((term, true)));
+            let vote = LogFactKind::Vote { term, candidate: own, logs: None };
+            let stands = [
+                LogFactKind::Role { role: ImportedRole::Candidate, term },
+                LogFactKind::LogEnd { index },
+                vote,
+            ];
             return Some(stands.map(|what| (own, what)).into());
         } else if said.starts_with("Received a voteRequest") {
             let term = number("term")?;
@@ -119,35 +132,36 @@ impl Group {
             // Use the request's term: in NATS 2.9 the response has the voter's term from before the vote.
             let (term, candidate) = self.asked.remove(said.strip_suffix('"')?.rsplit('"').next()?)?;
             match field(said, "granted")? {
-                "true" => (own, What::Vote { term, candidate, logs: None }),
+                "true" => (own, LogFactKind::Vote { term, candidate, logs: None }),
                 // A server that refuses may already be in a later term.
-                _ => (own, What::Refused { term: number("term")?.max(term), candidate }),
+                _ => (own, LogFactKind::Refused { term: number("term")?.max(term), candidate }),
             }
         } else if said.starts_with("Received a voteResponse") {
             // In NATS 2.9, a response does not show which election it belongs to.
             if field(said, "empty").is_none() {
-                draft.left_out(Left::Answers);
+                draft.count_skipped(SkipReason::Answers);
                 return Some(Vec::new());
             }
             let term = number("term")?;
             let voter = draft.server(field(said, "peer")?);
             match field(said, "granted")? {
-                "true" => (voter, What::Vote { term, candidate: own, logs: None }),
-                _ => (voter, What::Refused { term, candidate: own }),
+                "true" => (voter, LogFactKind::Vote { term, candidate: own, logs: None }),
+                _ => (voter, LogFactKind::Refused { term, candidate: own }),
             }
-        } else if KnownCause::of(said).is_some() {
-            (own, What::Remark { text: said.into() })
-        } else if let Some([_, _, index]) = parts(said, "Installing snapshot of {} bytes [{}:{}]") {
+        } else if KnownElectionCause::of(said).is_some() {
+            (own, LogFactKind::Remark { text: said.into() })
+        } else if let Some([_, _, index]) = match_pattern(said, "Installing snapshot of {} bytes [{}:{}]") {
             // A snapshot covers only applied entries, so they are committed.
-            (own, What::Commit { index: index.parse().ok()? })
+            (own, LogFactKind::Commit { index: index.parse().ok()? })
         } else {
             // A server that joins after an election casts no vote. These lines show that it is at least in this term.
-            let [term, _] = parts(said, "AppendEntry did not match [{}:{}")
-                .or_else(|| parts(said, "Stepping down from candidate, detected higher term: {} vs {}"))?;
+            let [term, _] = match_pattern(said, "AppendEntry did not match [{}:{}").or_else(|| {
+                match_pattern(said, "Stepping down from candidate, detected higher term: {} vs {}")
+            })?;
             let term =
                 term.parse().ok().filter(|term| self.reached.is_none_or(|(known, _)| *term >= known))?;
             self.reached = Some((term, true));
-            (own, What::Term { term })
+            (own, LogFactKind::Term { term })
         };
         Some(vec![fact])
     }

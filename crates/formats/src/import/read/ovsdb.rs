@@ -3,11 +3,11 @@
 //! Each record is a line `OVSDB CLUSTER length sha1` followed by JSON of that length: the file format of ovsdb(5), and
 //! `raft_header_from_json` and `raft_record_from_json` in openvswitch/ovs, `ovsdb/raft-private.c`. Seen with 3.1.0.
 
-use super::Reader;
+use super::FormatReader;
 use crate::i18n::say;
-use crate::import::account::{Kind, Last, Role, Server, What};
 use crate::import::checksums::{self, sha1};
-use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::cluster_log::{ImportedEntryKind, ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
 use serde_json::Value;
 
 /// The first bytes of each record.
@@ -18,22 +18,22 @@ const HEAD_MAX: usize = 128;
 const RECORD_MAX: usize = 256 << 20;
 
 #[derive(Default)]
-pub(super) struct Ovsdb {
+pub(super) struct OvsdbReader {
     /// The number of lines read so far.
     lines: u64,
     /// Whether the reader is skipping garbage, which is reported only once until the next record.
     lost: bool,
     /// Whether a damaged record was skipped. If so, the missing entry is not reported again.
     skipped: bool,
-    own: Option<(StrandId, Server)>,
+    own: Option<(FactSequenceId, ServerIndex)>,
     term: u64,
     /// The leader of `term`, if the file names one.
-    leader: Option<Server>,
+    leader: Option<ServerIndex>,
     last: u64,
 }
 
-impl Reader for Ovsdb {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+impl FormatReader for OvsdbReader {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut done = 0;
         loop {
             let used = self.record(&bytes[done..], last, draft);
@@ -45,27 +45,29 @@ impl Reader for Ovsdb {
     }
 }
 
-impl Ovsdb {
+impl OvsdbReader {
     /// Reads one record, and returns its length; 0 if it is incomplete.
-    fn record(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+    fn record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let line = self.lines + 1;
         let Some(end) = bytes.iter().take(HEAD_MAX).position(|byte| *byte == b'\n') else {
             return match bytes.len() {
                 0 => 0,
                 length if last && length < HEAD_MAX => {
-                    draft.cut_off(line);
+                    draft.report_truncation(line);
                     length
                 }
                 length if length < HEAD_MAX => 0,
-                _ => self.pass_over(bytes, last, draft),
+                _ => self.skip_to_next_record(bytes, last, draft),
             };
         };
 
-        let Some((length, hash)) = head(&bytes[..end]) else { return self.pass_over(bytes, last, draft) };
+        let Some((length, hash)) = head(&bytes[..end]) else {
+            return self.skip_to_next_record(bytes, last, draft);
+        };
         let from = end + 1;
         let Some(body) = bytes.get(from..from + length) else {
             if last {
-                draft.cut_off(line);
+                draft.report_truncation(line);
                 return bytes.len();
             }
             return 0;
@@ -75,20 +77,20 @@ impl Ovsdb {
         self.lines += 1 + body.iter().filter(|byte| **byte == b'\n').count() as u64;
         if sha1(body) != hash {
             self.skipped = true;
-            draft.damaged(line + 1, say!("foreign-hash"));
+            draft.report_damage(line + 1, say!("foreign-hash"));
         } else if let Ok(Ok(record)) = str::from_utf8(body).map(serde_json::from_str::<Value>) {
-            self.tell(&record, line + 1, draft);
+            self.read_json(&record, line + 1, draft);
         } else {
             self.skipped = true;
-            draft.damaged(line + 1, say!("foreign-no-json"));
+            draft.report_damage(line + 1, say!("foreign-no-json"));
         }
         from + length
     }
 
     /// Skips data that is not a record and continues with the next one.
-    fn pass_over(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+    fn skip_to_next_record(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         if !std::mem::replace(&mut self.lost, true) {
-            draft.damaged(self.lines + 1, say!("foreign-no-record"));
+            draft.report_damage(self.lines + 1, say!("foreign-no-record"));
         }
         let next =
             bytes.windows(MAGIC.len() + 1).position(|window| window[0] == b'\n' && &window[1..] == MAGIC);
@@ -99,38 +101,50 @@ impl Ovsdb {
         used
     }
 
-    fn tell(&mut self, record: &Value, line: u64, draft: &mut Draft) {
-        let Some((strand, own)) = self.own else { return self.tell_header(record, line, draft) };
+    fn read_json(&mut self, record: &Value, line: u64, draft: &mut FileFacts) {
+        let Some((strand, own)) = self.own else { return self.read_header(record, line, draft) };
         let number = |name: &str| record.get(name).and_then(Value::as_u64);
-        let mut tell = |what| draft.tell(strand, own, line, None, what);
+        let mut tell = |what| draft.add_fact(strand, own, line, None, what);
         if let Some(note) = record.get("note") {
-            if note == "left" { tell(What::Left) } else { draft.left_out(Left::Details) }
+            if note == "left" { tell(LogFactKind::Left) } else { draft.count_skipped(SkipReason::Details) }
         } else if let Some(index) = number("commit_index") {
-            tell(What::Commit { index });
+            tell(LogFactKind::Commit { index });
         } else if let Some(term) = number("term") {
             match (number("index"), server(record, "vote", draft), server(record, "leader", draft)) {
-                (Some(index), ..) => self.tell_entry(record, Last { index, term }, line, draft),
+                (Some(index), ..) => self.read_entry(record, IndexAndTerm { index, term }, line, draft),
                 (_, Some(candidate), _) => {
                     self.enter(term);
                     if candidate == own {
-                        draft.tell(strand, own, line, None, What::Role { role: Role::Candidate, term });
+                        draft.add_fact(
+                            strand,
+                            own,
+                            line,
+                            None,
+                            LogFactKind::Role { role: ImportedRole::Candidate, term },
+                        );
                     }
-                    draft.tell(strand, own, line, None, What::Vote { term, candidate, logs: None });
+                    draft.add_fact(
+                        strand,
+                        own,
+                        line,
+                        None,
+                        LogFactKind::Vote { term, candidate, logs: None },
+                    );
                 }
                 (.., Some(leader)) => {
                     self.enter(term);
                     self.leader = Some(leader);
-                    let leads = What::Role { role: Role::Leader, term };
-                    let what = if leader == own { leads } else { What::Follows { term, leader } };
-                    draft.tell(strand, own, line, None, what);
+                    let leads = LogFactKind::Role { role: ImportedRole::Leader, term };
+                    let what = if leader == own { leads } else { LogFactKind::Follows { term, leader } };
+                    draft.add_fact(strand, own, line, None, what);
                 }
                 _ => {
                     self.enter(term);
-                    draft.tell(strand, own, line, None, What::Term { term });
+                    draft.add_fact(strand, own, line, None, LogFactKind::Term { term });
                 }
             }
         } else {
-            draft.damaged(line, say!("foreign-unknown-record"));
+            draft.report_damage(line, say!("foreign-unknown-record"));
         }
     }
 
@@ -141,51 +155,57 @@ impl Ovsdb {
     }
 
     /// Reads the first record: the server's identity, and the snapshot that its log begins with.
-    fn tell_header(&mut self, record: &Value, line: u64, draft: &mut Draft) {
+    fn read_header(&mut self, record: &Value, line: u64, draft: &mut FileFacts) {
         let text = |name: &str| record.get(name).and_then(Value::as_str);
-        let Some(id) = text("server_id") else { return draft.damaged(line, say!("foreign-no-header")) };
+        let Some(id) = text("server_id") else { return draft.report_damage(line, say!("foreign-no-header")) };
         let own = draft.server(id);
         label(own, id, text("local_address").unwrap_or_default(), draft);
-        let strand = draft.strand(text("cluster_id").map(String::from), Some(own), 0);
+        let strand = draft.add_sequence(text("cluster_id").map(String::from), Some(own), 0);
         self.own = Some((strand, own));
 
         let number = |name: &str| record.get(name).and_then(Value::as_u64);
         if let (Some(index), Some(term)) = (number("prev_index"), number("prev_term")) {
             self.last = index;
-            draft.tell(strand, own, line, None, What::Snapshot { last: Last { index, term } });
+            draft.add_fact(
+                strand,
+                own,
+                line,
+                None,
+                LogFactKind::Snapshot { last: IndexAndTerm { index, term } },
+            );
         }
-        self.tell_voters(record.get("prev_servers"), line, draft);
+        self.read_voters(record.get("prev_servers"), line, draft);
     }
 
-    fn tell_entry(&mut self, record: &Value, last: Last, line: u64, draft: &mut Draft) {
+    fn read_entry(&mut self, record: &Value, last: IndexAndTerm, line: u64, draft: &mut FileFacts) {
         let Some((strand, own)) = self.own else { return };
         let skipped = std::mem::take(&mut self.skipped);
         if last.index > self.last.saturating_add(1) && !skipped {
             let from = self.last + 1;
             let to = last.index - 1;
-            draft.damaged(line, say!("foreign-missing-entries", count = to - from + 1, from, to));
+            draft.report_damage(line, say!("foreign-missing-entries", count = to - from + 1, from, to));
         }
         self.last = last.index;
 
         let data = record.get("data");
         let servers = record.get("servers");
         let kind = match (data, servers) {
-            (Some(_), _) => Kind::Data,
-            (None, Some(_)) => Kind::Configuration,
-            (None, None) => Kind::Noop,
+            (Some(_), _) => ImportedEntryKind::Data,
+            (None, Some(_)) => ImportedEntryKind::Configuration,
+            (None, None) => ImportedEntryKind::Noop,
         };
-        let parts = [data, servers, record.get("eid")].map(|part| part.map_or(0, checksums::value));
-        let content = checksums::content(&parts.map(u64::to_le_bytes).concat());
+        let parts = [data, servers, record.get("eid")].map(|part| part.map_or(0, checksums::hash_json));
+        let content = checksums::hash_bytes(&parts.map(u64::to_le_bytes).concat());
 
         // Use the entry's date only on the leader, since followers merely copy it.
         let date = || data?.get(1)?.get("_date")?.as_i64()?.checked_mul(1000);
         let at_us = if self.leader == Some(own) && last.term == self.term { date() } else { None };
-        draft.tell(strand, own, line, at_us, What::Entry { last, kind, content });
-        self.tell_voters(servers, line, draft);
+        draft.add_fact(strand, own, line, at_us, LogFactKind::Entry { last, kind, content });
+        self.read_voters(servers, line, draft);
     }
 
     /// Reads a configuration, which maps server IDs to addresses.
-    fn tell_voters(&mut self, servers: Option<&Value>, line: u64, draft: &mut Draft) {
+    fn read_voters(&mut self, servers: Option<&Value>, line: u64, draft: &mut FileFacts) {
         let (Some((strand, _)), Some(Value::Object(servers))) = (self.own, servers) else { return };
         let mut voters = Vec::new();
         for (id, address) in servers {
@@ -193,7 +213,7 @@ impl Ovsdb {
             label(server, id, address.as_str().unwrap_or_default(), draft);
             voters.push(server);
         }
-        draft.voters(strand, line, None, voters);
+        draft.set_voters(strand, line, None, voters);
     }
 }
 
@@ -211,13 +231,13 @@ fn head(line: &[u8]) -> Option<(usize, [u8; 20])> {
     length.parse().ok().filter(|length| (1..=RECORD_MAX).contains(length)).map(|length| (length, hash))
 }
 
-fn server(record: &Value, field: &str, draft: &mut Draft) -> Option<Server> {
+fn server(record: &Value, field: &str, draft: &mut FileFacts) -> Option<ServerIndex> {
     record.get(field).and_then(Value::as_str).map(|id| draft.server(id))
 }
 
 /// OVSDB's own commands call a server by the name of its Unix socket, else by the first four digits of its ID.
-fn label(server: Server, id: &str, address: &str, draft: &mut Draft) {
+fn label(server: ServerIndex, id: &str, address: &str, draft: &mut FileFacts) {
     let socket = address.strip_prefix("unix:").and_then(|path| path.rsplit('/').next());
     let name = socket.and_then(|file| file.split('.').next()).filter(|name| !name.is_empty());
-    draft.label(server, name.unwrap_or(id.get(..4).unwrap_or(id)));
+    draft.set_label(server, name.unwrap_or(id.get(..4).unwrap_or(id)));
 }

@@ -4,11 +4,11 @@
 //! A journal has the entries of the log as it is now; replaced ones are overwritten. Neither file names its server. The vote is left
 //! out, because it goes to an address, and no file says whose that is.
 
-use super::Reader;
+use super::FormatReader;
 use crate::i18n::say;
-use crate::import::account::{Kind, Last, What};
-use crate::import::checksums::content;
-use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::checksums::hash_bytes;
+use crate::import::cluster_log::{ImportedEntryKind, IndexAndTerm, LogFactKind};
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
 
 const MAGIC: &[u8] = b"PYSYNCOBJ\0";
 /// The size of the journal's header: name, versions, and the offset after the last entry.
@@ -17,31 +17,31 @@ const HEADER: usize = 40;
 const ENTRY: usize = 16;
 
 /// Whether `head` is the start of a journal or of its metadata file.
-pub(super) fn begins_so(head: &[u8]) -> bool {
+pub(super) fn has_signature(head: &[u8]) -> bool {
     head.starts_with(MAGIC) || (head.starts_with(b"\x80\x02}") && number(head, "currentTerm").is_some())
 }
 
 #[derive(Default)]
-pub(super) struct PySyncObj {
-    strand: Option<StrandId>,
+pub(super) struct PySyncObjReader {
+    strand: Option<FactSequenceId>,
     /// The current byte offset in the file.
     at: usize,
     /// The offset after the last entry. Later bytes belong to deleted entries.
     end: usize,
 }
 
-impl Reader for PySyncObj {
-    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut Draft) -> usize {
+impl FormatReader for PySyncObjReader {
+    fn read(&mut self, bytes: &[u8], last: bool, draft: &mut FileFacts) -> usize {
         let mut rest = bytes;
         if self.strand.is_none() {
             if !bytes.starts_with(MAGIC) {
-                state(bytes, draft);
+                read_metadata(bytes, draft);
                 return bytes.len();
             }
-            let own = draft.nameless();
-            self.strand = Some(draft.strand(None, Some(own), 0));
+            let own = draft.file_owner();
+            self.strand = Some(draft.add_sequence(None, Some(own), 0));
             let Some((header, after)) = bytes.split_first_chunk::<HEADER>() else {
-                draft.cut_off(0);
+                draft.report_truncation(0);
                 return bytes.len();
             };
             (self.at, self.end, rest) = (HEADER, number_at(header, HEADER - 4), after);
@@ -54,12 +54,12 @@ impl Reader for PySyncObj {
                 length.and_then(|length| Some((length, rest.get(4..length.checked_add(8)?)?)))
             else {
                 if last {
-                    draft.cut_off(self.at as u64);
+                    draft.report_truncation(self.at as u64);
                 }
                 return bytes.len() - rest.len();
             };
             if length <= ENTRY || number_at(record, length) != length {
-                draft.damaged(self.at as u64, say!("foreign-no-more-records"));
+                draft.report_damage(self.at as u64, say!("foreign-no-more-records"));
                 self.end = 0;
                 break;
             }
@@ -72,36 +72,36 @@ impl Reader for PySyncObj {
     }
 }
 
-impl PySyncObj {
-    fn entry(&self, record: &[u8], draft: &mut Draft) {
+impl PySyncObjReader {
+    fn entry(&self, record: &[u8], draft: &mut FileFacts) {
         let (Some((index, rest)), Some(strand)) = (record.split_first_chunk::<8>(), self.strand) else {
             return;
         };
         let Some((term, command)) = rest.split_first_chunk::<8>() else { return };
-        let last = Last { index: u64::from_le_bytes(*index), term: u64::from_le_bytes(*term) };
+        let last = IndexAndTerm { index: u64::from_le_bytes(*index), term: u64::from_le_bytes(*term) };
         let kind = match command.first() {
-            Some(1) => Kind::Noop,
-            Some(2) => Kind::Configuration,
-            _ => Kind::Data,
+            Some(1) => ImportedEntryKind::Noop,
+            Some(2) => ImportedEntryKind::Configuration,
+            _ => ImportedEntryKind::Data,
         };
 
-        let own = draft.nameless();
-        let what = What::Entry { last, kind, content: content(command) };
-        draft.tell(strand, own, self.at as u64, None, what);
+        let own = draft.file_owner();
+        let what = LogFactKind::Entry { last, kind, content: hash_bytes(command) };
+        draft.add_fact(strand, own, self.at as u64, None, what);
     }
 }
 
 /// Reads the term and commitIndex from the metadata file. They are ordered after all entries of the journal.
-fn state(bytes: &[u8], draft: &mut Draft) {
-    let own = draft.nameless();
-    let strand = draft.strand(None, Some(own), i64::MAX);
+fn read_metadata(bytes: &[u8], draft: &mut FileFacts) {
+    let own = draft.file_owner();
+    let strand = draft.add_sequence(None, Some(own), i64::MAX);
     if let Some(term) = number(bytes, "currentTerm") {
-        draft.tell(strand, own, 0, None, What::Term { term });
+        draft.add_fact(strand, own, 0, None, LogFactKind::Term { term });
     }
     if let Some(index) = number(bytes, "raftCommitIndex") {
-        draft.tell(strand, own, 0, None, What::Commit { index });
+        draft.add_fact(strand, own, 0, None, LogFactKind::Commit { index });
     }
-    draft.left_out(Left::Details);
+    draft.count_skipped(SkipReason::Details);
 }
 
 /// Looks up an integer by its key in a dictionary that Python's `pickle` wrote with protocol 2.

@@ -1,12 +1,12 @@
 //! Undoes what log collectors do to a server's log: they wrap lines in JSON, add prefixes, interleave several
 //! servers, and put the newest line first.
 
-use super::Reader;
-use super::lines::{LineReader, Lines};
-use crate::import::account::{Server, System};
-use crate::import::clock;
-use crate::import::draft::{Draft, Left, Limit, StrandId};
+use super::FormatReader;
+use super::lines::{LineReader, LineSplitter};
+use crate::import::cluster_log::{LogFormat, ServerIndex};
+use crate::import::file_facts::{FactSequenceId, FileFacts, ImportLimit, SkipReason};
 use crate::import::input::without_colours;
+use crate::import::timestamps;
 use serde_json::Value;
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -31,7 +31,7 @@ pub(super) const JUMP_US: i64 = 1_000_000;
 
 /// A line of a log.
 #[derive(Clone, Copy)]
-pub(super) struct Record<'a> {
+pub(super) struct ServerLogLine<'a> {
     /// The line without a collector's JSON wrapper, but with any prefix.
     pub(super) text: &'a str,
     pub(super) line: u64,
@@ -45,27 +45,27 @@ pub(super) trait LogReader: Default {
     fn is_own(line: &str) -> bool;
 
     /// Reads a line that passed [`LogReader::is_own`].
-    fn record(&mut self, record: Record, draft: &mut Draft);
+    fn record(&mut self, record: ServerLogLine, draft: &mut FileFacts);
 
     /// Called after the last line.
-    fn end(&mut self, _draft: &mut Draft) {}
+    fn end(&mut self, _draft: &mut FileFacts) {}
 }
 
-pub(super) struct ServerLog<R> {
+pub(super) struct ServerLogPreprocessor<R> {
     reader: R,
     /// The lines that wait for the end of the file, if the newest is first.
     reversed: Option<Vec<(u64, Box<str>)>>,
     reversed_bytes: usize,
 }
 
-impl<R: LogReader> ServerLog<R> {
+impl<R: LogReader> ServerLogPreprocessor<R> {
     /// Creates a reader, and detects from `head` whether the log is newest first.
-    pub(super) fn reader(head: &str) -> Lines<ServerLog<R>> {
+    pub(super) fn reader(head: &str) -> LineSplitter<ServerLogPreprocessor<R>> {
         let reversed = is_reversed(&lines_of(head)).then(Vec::new);
-        Lines::new(ServerLog { reader: R::default(), reversed, reversed_bytes: 0 })
+        LineSplitter::new(ServerLogPreprocessor { reader: R::default(), reversed, reversed_bytes: 0 })
     }
 
-    fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut Draft) {
+    fn take(&mut self, text: &str, line: u64, is_open: bool, draft: &mut FileFacts) {
         // Skip blank lines, and the closing bracket of a JSON array.
         if text.trim_matches([' ', ']']).is_empty() {
             return;
@@ -78,12 +78,14 @@ impl<R: LogReader> ServerLog<R> {
         }
 
         match &mut self.reversed {
-            _ if !R::is_own(&text) => draft.left_out(Left::Lines),
-            None => self.reader.record(Record { text: &text, line, is_open }, draft),
-            Some(_) if self.reversed_bytes > REVERSED_MAX => draft.left_out(Left::Beyond(Limit::Reversed)),
+            _ if !R::is_own(&text) => draft.count_skipped(SkipReason::Lines),
+            None => self.reader.record(ServerLogLine { text: &text, line, is_open }, draft),
+            Some(_) if self.reversed_bytes > REVERSED_MAX => {
+                draft.count_skipped(SkipReason::Beyond(ImportLimit::Reversed))
+            }
             // Skip a possibly truncated oldest line: no earlier line can show whether its last number is
             // complete.
-            Some(_) if is_open && !text.ends_with('}') => draft.left_out(Left::Details),
+            Some(_) if is_open && !text.ends_with('}') => draft.count_skipped(SkipReason::Details),
             Some(lines) => {
                 self.reversed_bytes += text.len();
                 lines.push((line, text.into()));
@@ -92,20 +94,20 @@ impl<R: LogReader> ServerLog<R> {
     }
 }
 
-impl<R: LogReader> LineReader for ServerLog<R> {
+impl<R: LogReader> LineReader for ServerLogPreprocessor<R> {
     const JSON: bool = true;
 
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         self.take(line, number, false, draft);
     }
 
-    fn open_line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+    fn open_line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         self.take(line, number, true, draft);
     }
 
-    fn end(&mut self, draft: &mut Draft) {
+    fn end(&mut self, draft: &mut FileFacts) {
         for (line, text) in self.reversed.take().into_iter().flatten().rev() {
-            self.reader.record(Record { text: &text, line, is_open: false }, draft);
+            self.reader.record(ServerLogLine { text: &text, line, is_open: false }, draft);
         }
         self.reader.end(draft);
     }
@@ -114,15 +116,15 @@ impl<R: LogReader> LineReader for ServerLog<R> {
 impl LineReader for Vec<String> {
     const JSON: bool = true;
 
-    fn line(&mut self, line: &str, _: u64, _: &mut Draft) {
+    fn line(&mut self, line: &str, _: u64, _: &mut FileFacts) {
         self.push(unwrapped(line).into());
     }
 }
 
 /// The lines of the head of a log, unwrapped.
 pub(super) fn lines_of(head: &str) -> Vec<String> {
-    let mut lines = Lines::new(Vec::new());
-    lines.read(head.as_bytes(), true, &mut Draft::new(System::EtcdLog));
+    let mut lines = LineSplitter::new(Vec::new());
+    lines.read(head.as_bytes(), true, &mut FileFacts::new(LogFormat::EtcdLog));
     lines.reader
 }
 
@@ -134,7 +136,7 @@ fn is_reversed(lines: &[String]) -> bool {
         number.trim().parse::<f64>().ok().map(|seconds| (seconds * 1e6) as i64)
     };
     let times: Vec<i64> =
-        lines.iter().filter_map(|line| seconds(line).or_else(|| clock::first(line))).collect();
+        lines.iter().filter_map(|line| seconds(line).or_else(|| timestamps::first(line))).collect();
     let count = |is: fn(&i64, &i64) -> bool| times.windows(2).filter(|pair| is(&pair[0], &pair[1])).count();
     count(i64::gt) > count(i64::lt)
 }
@@ -191,26 +193,26 @@ pub(super) fn origin(prefix: &str) -> String {
 
 /// The current fact sequence of each server that logs to a file.
 #[derive(Default)]
-pub(super) struct Strands(HashMap<(Server, Option<String>), (StrandId, Option<i64>)>);
+pub(super) struct SequencesByServer(HashMap<(ServerIndex, Option<String>), (FactSequenceId, Option<i64>)>);
 
-impl Strands {
+impl SequencesByServer {
     /// Returns the sequence for a server's line. A jump back in time starts a new one, since rotated files
     /// may be concatenated newest first. Merging sorts them later.
     pub(super) fn of(
         &mut self,
-        own: Server,
+        own: ServerIndex,
         cluster: Option<&str>,
         at_us: Option<i64>,
-        draft: &mut Draft,
-    ) -> StrandId {
+        draft: &mut FileFacts,
+    ) -> FactSequenceId {
         let key = (own, cluster.map(String::from));
         let known = self.0.get(&key).copied();
         let jumps = |before: Option<i64>| {
             at_us.zip(before).is_some_and(|(now, before)| now < before.saturating_sub(JUMP_US))
         };
         let strand = match known {
-            Some((strand, before)) if !jumps(before) || !draft.has_spare_strands() => strand,
-            _ => draft.strand(key.1.clone(), Some(own), at_us.unwrap_or_default()),
+            Some((strand, before)) if !jumps(before) || !draft.has_spare_sequences() => strand,
+            _ => draft.add_sequence(key.1.clone(), Some(own), at_us.unwrap_or_default()),
         };
         self.0.insert(key, (strand, at_us));
         strand
@@ -219,9 +221,9 @@ impl Strands {
 
 /// Server names that were logged in one line, and wait for a later line with the server's ID.
 #[derive(Default)]
-pub(super) struct PendingNames(HashMap<String, Option<String>>);
+pub(super) struct PendingServerNames(HashMap<String, Option<String>>);
 
-impl PendingNames {
+impl PendingServerNames {
     const MAX: usize = 1024;
 
     /// Remembers a logged name. If a different name from the same origin is still pending, both are ambiguous

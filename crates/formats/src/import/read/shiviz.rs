@@ -5,12 +5,12 @@
 //! so. ShiViz's rules for clocks are in `js/parser.js` and `js/util` of DistributedClocks/shiviz.
 
 use super::lines::LineReader;
-use crate::import::account::{Server, What};
-use crate::import::draft::{Draft, Left, StrandId};
+use crate::import::cluster_log::{LogFactKind, ServerIndex};
+use crate::import::file_facts::{FactSequenceId, FileFacts, SkipReason};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 #[derive(Default)]
-pub(super) struct Shiviz {
+pub(super) struct ShivizReader {
     /// Whether an event's text precedes its clock.
     event_first: bool,
     /// The regular expression says that the line after a clock is an event, whatever it looks like.
@@ -18,18 +18,18 @@ pub(super) struct Shiviz {
     /// The number of earlier executions in the file.
     executions: u64,
     /// The hosts whose first event has appeared in the current execution.
-    begun: HashSet<Server>,
-    strands: HashMap<Server, StrandId>,
+    begun: HashSet<ServerIndex>,
+    strands: HashMap<ServerIndex, FactSequenceId>,
     /// An event's text that waits for its clock.
     event: Option<String>,
     /// A clock that waits for its event's text, with its line number and host.
-    clock: Option<(u64, Server, Clock)>,
+    clock: Option<(u64, ServerIndex, ServerVectorClock)>,
 }
 
-type Clock = Box<[(Server, u64)]>;
+type ServerVectorClock = Box<[(ServerIndex, u64)]>;
 
-impl LineReader for Shiviz {
-    fn line(&mut self, line: &str, number: u64, draft: &mut Draft) {
+impl LineReader for ShivizReader {
+    fn line(&mut self, line: &str, number: u64, draft: &mut FileFacts) {
         if number == 1 && line.contains("(?<") {
             self.event_first = line.find("(?<event>") < line.find("(?<clock>");
             self.event_follows = line.contains("\\n(?<event>");
@@ -37,65 +37,72 @@ impl LineReader for Shiviz {
         }
 
         if let Some((number, server, clock)) = self.clock.take_if(|_| self.event_follows) {
-            self.tell(number, server, clock, line.into(), draft);
+            self.add_event(number, server, clock, line.into(), draft);
         } else if line.starts_with("=== ") && line.ends_with(" ===") {
             self.end(draft);
             self.next_execution(draft);
         } else if let Some((server, clock, rest)) = clock(line, draft) {
             self.end(draft);
             if !rest.is_empty() {
-                self.tell(number, server, clock, rest, draft);
+                self.add_event(number, server, clock, rest, draft);
             } else if self.event_first {
                 let event = self.event.take().unwrap_or_default();
-                self.tell(number, server, clock, event, draft);
+                self.add_event(number, server, clock, event, draft);
             } else {
                 self.clock = Some((number, server, clock));
             }
         } else if self.event_first {
             self.event = Some(line.into());
         } else if let Some((number, server, clock)) = self.clock.take() {
-            self.tell(number, server, clock, line.into(), draft);
+            self.add_event(number, server, clock, line.into(), draft);
         } else if self.strands.is_empty() && !line.is_empty() {
             self.event_first = true;
             self.event = Some(line.into());
         } else if !line.is_empty() {
-            draft.left_out(Left::Details);
+            draft.count_skipped(SkipReason::Details);
         }
     }
 
     /// Emits a pending clock whose event has no text.
-    fn end(&mut self, draft: &mut Draft) {
+    fn end(&mut self, draft: &mut FileFacts) {
         if let Some((number, server, clock)) = self.clock.take() {
-            self.tell(number, server, clock, String::new(), draft);
+            self.add_event(number, server, clock, String::new(), draft);
         }
     }
 }
 
-impl Shiviz {
+impl ShivizReader {
     /// Each execution in a file is a cluster of its own.
-    fn next_execution(&mut self, draft: &mut Draft) {
+    fn next_execution(&mut self, draft: &mut FileFacts) {
         self.executions += u64::from(!self.strands.is_empty());
         self.begun.clear();
         for (_, strand) in self.strands.drain() {
-            draft.strands[strand].cluster.get_or_insert_with(|| "#1".into());
+            draft.sequences[strand].cluster.get_or_insert_with(|| "#1".into());
         }
     }
 
-    fn tell(&mut self, at: u64, server: Server, clock: Clock, text: String, draft: &mut Draft) {
+    fn add_event(
+        &mut self,
+        at: u64,
+        server: ServerIndex,
+        clock: ServerVectorClock,
+        text: String,
+        draft: &mut FileFacts,
+    ) {
         if clock.contains(&(server, 1)) && !self.begun.insert(server) {
             self.next_execution(draft);
             self.begun.insert(server);
         }
 
         let name = (self.executions > 0).then(|| format!("#{}", self.executions + 1));
-        let strand = self.strands.entry(server).or_insert_with(|| draft.strand(name, Some(server), 0));
-        draft.tell(*strand, server, at, None, What::Event { text: text.into(), clock });
+        let strand = self.strands.entry(server).or_insert_with(|| draft.add_sequence(name, Some(server), 0));
+        draft.add_fact(*strand, server, at, None, LogFactKind::Event { text: text.into(), clock });
     }
 }
 
 /// Splits a line into host, vector clock and remaining text. Returns `None` unless it has a clock that
 /// includes its own host.
-fn clock(line: &str, draft: &mut Draft) -> Option<(Server, Clock, String)> {
+fn clock(line: &str, draft: &mut FileFacts) -> Option<(ServerIndex, ServerVectorClock, String)> {
     let from = line.find("{\"")?;
     let to = from + line[from..].find('}')? + 1;
     let times: BTreeMap<&str, u64> = serde_json::from_str(&line[from..to]).ok()?;

@@ -13,9 +13,9 @@
 
 mod notation;
 
-use super::{Finding, judge};
-use crate::checks::Kind;
-use notation::Scenario;
+use super::{JudgeFinding, judge};
+use crate::checks::FindingSeverity;
+use notation::JudgeFixture;
 
 /// Defines a test for each source file, from the table of the same name.
 macro_rules! tables {
@@ -65,23 +65,23 @@ fn assert_covers(table: &str, source: &str) {
     let is_separator = |letter: char| !letter.is_alphabetic();
     let reactions = table.lines().filter_map(|line| line.strip_prefix("  ")?.split_once(':'));
     let earned: Vec<&str> = reactions.flat_map(|(verdict, _)| verdict.split(is_separator)).collect();
-    for check in source.split("Check::").skip(1).filter_map(|rest| rest.split(is_separator).next()) {
+    for check in source.split("JudgeCheck::").skip(1).filter_map(|rest| rest.split(is_separator).next()) {
         assert!(earned.iter().any(|name| name.eq_ignore_ascii_case(check)), "no step earns {check}");
     }
 }
 
 fn last_verdict(given: &str, steps: &[(&str, &str)]) -> String {
-    let mut scenario = Scenario::parse(given);
+    let mut scenario = JudgeFixture::parse(given);
     let mut findings = Vec::new();
     for (input, reaction) in steps {
         let step = scenario.step(input, reaction);
-        findings = judge(&step, scenario.context, &mut scenario.ledger);
+        findings = judge(&step, scenario.context, &mut scenario.observed);
     }
     let names: Vec<String> = findings.iter().map(describe).collect();
     if names.is_empty() { "ok".into() } else { names.join(" ") }
 }
 
-fn describe(finding: &Finding) -> String {
-    let name = finding.check.name() + &"?".repeat(finding.doubt);
-    if finding.kind == Kind::Note { format!("({name})") } else { name }
+fn describe(finding: &JudgeFinding) -> String {
+    let name = finding.check.name() + &"?".repeat(finding.ambiguity);
+    if finding.kind == FindingSeverity::Note { format!("({name})") } else { name }
 }

@@ -12,34 +12,36 @@
 //!   open request.
 //! - Every timer takes 40 ms, and deferred work may wait for 100 ms.
 
-use crate::codec::Codec;
-use crate::judge::{Context, Ledger};
-use crate::naming::Naming;
+use crate::codec::ProtocolCodec;
+use crate::judge::{JudgeContext, ServerObservations};
+use crate::naming::FieldNaming;
 use crate::raft::{
-    AppendOutcome, Body, Configuration, Durable, Entry, Index, Message, Payload, RoleName, Round, ServerId,
-    Term, TimerRange,
+    AppendOutcome, Configuration, DurableState, Entry, HeartbeatRound, Index, Message, MessageBody, Payload,
+    RoleName, ServerId, Term, TimerRange,
 };
-use crate::step::{ELECTION, Effect, Input, Mail, State, Step, Uses};
+use crate::step::{
+    DeclaredExtensions, ELECTION, GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState,
+};
 use std::collections::BTreeMap;
 
 const TIMER_US: u64 = 40_000;
 
 /// The state of S1 between two steps, and the observations of it so far.
-pub struct Scenario {
-    pub context: Context,
-    pub ledger: Ledger,
-    state: State,
-    disk: Durable,
+pub struct JudgeFixture {
+    pub context: JudgeContext,
+    pub observed: ServerObservations,
+    state: ReportedState,
+    disk: DurableState,
     number: u64,
     at_us: u64,
 }
 
-impl Scenario {
+impl JudgeFixture {
     /// Parses a `given` line into a server whose state is saved, and whose election or heartbeat timer runs.
-    pub fn parse(given: &str) -> Scenario {
+    pub fn parse(given: &str) -> JudgeFixture {
         let mut fields = parse_fields(given);
         let mut has = |name| fields.remove(name).is_some();
-        let uses = Uses {
+        let uses = DeclaredExtensions {
             pre_vote: has("preVote"),
             stickiness: has("stickiness"),
             check_quorum: has("checkQuorum"),
@@ -48,24 +50,24 @@ impl Scenario {
         let (saves, is_from_own_kind) = (has("saves"), has("amongGuests"));
         let servers = fields.remove("servers").map_or(3, number) as u8;
         let committed = fields.remove("committed").map(number);
-        let mut state = State::from_disk(&Durable::new(Configuration::of_first(servers)));
+        let mut state = ReportedState::from_disk(&DurableState::new(Configuration::of_first(servers)));
         update(&mut state, fields);
         let timer = if state.leads() { "heartbeat" } else { ELECTION };
-        Scenario {
-            context: Context {
+        JudgeFixture {
+            context: JudgeContext {
                 servers,
                 uses,
-                naming: Naming::Protocol,
+                naming: FieldNaming::Protocol,
                 polls: uses.ticks,
-                patience_us: Some(100_000),
-                is_from_own_kind,
+                max_delay_us: Some(100_000),
+                is_from_guest: is_from_own_kind,
                 saves,
                 committed: committed.map_or(state.commit, Index),
             },
-            ledger: Ledger {
+            observed: ServerObservations {
                 timers: [(timer.into(), u64::MAX)].into(),
                 commit: state.commit,
-                ..Ledger::default()
+                ..ServerObservations::default()
             },
             number: 0,
             at_us: 0,
@@ -74,22 +76,22 @@ impl Scenario {
         }
     }
 
-    pub fn step(&mut self, input: &str, reaction: &str) -> Step {
+    pub fn step(&mut self, input: &str, reaction: &str) -> GuestStep {
         let before = self.state.clone();
         let input = match split_word(input) {
-            ("start", "") => Input::Start,
-            ("command", "") => Input::Command(command()),
+            ("start", "") => GuestInput::Start,
+            ("command", "") => GuestInput::Command(command()),
             ("timeout", name) => {
                 self.at_us += TIMER_US;
-                Input::Timer(name.into())
+                GuestInput::Timer(name.into())
             }
-            _ => Input::Message(self.parse_mail(input, true).expect(input)),
+            _ => GuestInput::Message(self.parse_mail(input, true).expect(input)),
         };
         let effects = reaction.split(';').filter_map(|part| self.react(part.trim())).collect();
         let after = self.state.clone();
         self.number += 1;
         let (number, at_us) = (self.number, self.at_us);
-        let step = Step {
+        let step = GuestStep {
             server: server("S1"),
             number,
             at_us,
@@ -103,20 +105,20 @@ impl Scenario {
         step
     }
 
-    fn react(&mut self, part: &str) -> Option<Effect> {
+    fn react(&mut self, part: &str) -> Option<GuestEffect> {
         if let Some(mail) = self.parse_mail(part, false) {
-            return Some(Effect::Send(mail));
+            return Some(GuestEffect::Send(mail));
         }
         match split_word(part) {
             ("set", name) => {
-                Some(Effect::SetTimer(name.into(), TimerRange { min_us: TIMER_US, max_us: TIMER_US }))
+                Some(GuestEffect::SetTimer(name.into(), TimerRange { min_us: TIMER_US, max_us: TIMER_US }))
             }
-            ("cancel", name) => Some(Effect::CancelTimer(name.into())),
-            ("apply", index) => Some(Effect::Apply(Index(number(index)))),
+            ("cancel", name) => Some(GuestEffect::CancelTimer(name.into())),
+            ("apply", index) => Some(GuestEffect::Apply(Index(number(index)))),
             ("save", fields) => {
                 let mut saved = self.state.clone();
                 update(&mut saved, parse_fields(fields));
-                Some(Effect::Save(to_disk(&saved)))
+                Some(GuestEffect::Save(to_disk(&saved)))
             }
             _ => {
                 update(&mut self.state, parse_fields(part));
@@ -126,7 +128,7 @@ impl Scenario {
     }
 
     /// Returns `None` if the text is not a message.
-    fn parse_mail(&self, text: &str, is_received: bool) -> Option<Mail> {
+    fn parse_mail(&self, text: &str, is_received: bool) -> Option<GuestMessage> {
         let (kind, fields) = split_word(text);
         let mut fields = parse_fields(fields);
         let term = Term(fields.remove("term").map_or(self.state.term.0, number));
@@ -137,32 +139,38 @@ impl Scenario {
         } else {
             Message { from: server("S1"), to: peer, term, body }
         };
-        let mut json = Codec::new(self.context.servers).write_message(&message);
+        let mut json = ProtocolCodec::new(self.context.servers).write_message(&message);
         if let Some(index) = fields.remove("match") {
             json["matchIndex"] = number(index).into();
         }
-        let earlier = fields.remove("late").map(|_| Box::new(self.ledger.open[0].clone()));
+        let earlier = fields.remove("late").map(|_| Box::new(self.observed.open[0].clone()));
         assert!(fields.is_empty(), "unknown fields in `{text}`");
-        Some(Mail { message, json: json.into(), earlier })
+        Some(GuestMessage { message, json: json.into(), earlier })
     }
 }
 
 /// Parses a message's body, and removes the fields that it uses from `fields`.
-fn parse_body(kind: &str, term: Term, fields: &mut BTreeMap<&str, &str>) -> Option<Body> {
+fn parse_body(kind: &str, term: Term, fields: &mut BTreeMap<&str, &str>) -> Option<MessageBody> {
     let asked = Term(fields.remove("asked").map_or(term.0, number));
     Some(match kind {
         "RequestVote" => {
             let (last_index, last_term) = position(fields.remove("last"));
-            Body::RequestVote { last_index, last_term, transfer: false }
+            MessageBody::RequestVote { last_index, last_term, transfer: false }
         }
         "AppendEntries" => {
             let (prev_index, prev_term) = position(fields.remove("prev"));
             let entries = fields.remove("entries").unwrap_or_default().chars().map(entry).collect();
             let leader_commit = Index(fields.remove("commit").map_or(0, number));
-            Body::AppendEntries { prev_index, prev_term, entries, leader_commit, round: Round(0) }
+            MessageBody::AppendEntries {
+                prev_index,
+                prev_term,
+                entries,
+                leader_commit,
+                round: HeartbeatRound(0),
+            }
         }
-        "grant" | "deny" => Body::RequestVoteReply { asked, granted: kind == "grant" },
-        "preGrant" => Body::PreVoteReply { asked, granted: true },
+        "grant" | "deny" => MessageBody::RequestVoteReply { asked, granted: kind == "grant" },
+        "preGrant" => MessageBody::PreVoteReply { asked, granted: true },
         "success" | "failure" => {
             let outcome = if kind == "success" {
                 AppendOutcome::Success
@@ -170,13 +178,19 @@ fn parse_body(kind: &str, term: Term, fields: &mut BTreeMap<&str, &str>) -> Opti
                 AppendOutcome::Mismatch { hint: None }
             };
             let count = fields.remove("end").map_or(0, number);
-            Body::AppendEntriesReply { asked, prev_index: Index(0), count, outcome, round: Round(0) }
+            MessageBody::AppendEntriesReply {
+                asked,
+                prev_index: Index(0),
+                count,
+                outcome,
+                round: HeartbeatRound(0),
+            }
         }
         _ => return None,
     })
 }
 
-fn update(state: &mut State, fields: BTreeMap<&str, &str>) {
+fn update(state: &mut ReportedState, fields: BTreeMap<&str, &str>) {
     for (name, value) in fields {
         match name.split_once('.').unwrap_or((name, "")) {
             ("follower", _) => state.role = RoleName::Follower,
@@ -196,8 +210,8 @@ fn update(state: &mut State, fields: BTreeMap<&str, &str>) {
     }
 }
 
-fn to_disk(state: &State) -> Durable {
-    Durable { hard: state.hard(), log: state.log.clone(), snapshot: None, torn: None }
+fn to_disk(state: &ReportedState) -> DurableState {
+    DurableState { hard: state.hard(), log: state.log.clone(), snapshot: None, torn: None }
 }
 
 fn split_word(text: &str) -> (&str, &str) {

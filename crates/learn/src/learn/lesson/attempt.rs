@@ -1,6 +1,6 @@
 //! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
 
-use super::{Step, StepPresentation, Watch};
+use super::{GoalTracker, LessonStep, StepPresentation};
 use crate::timeline::{Recording, Run};
 
 /// An attempt counts as too long after twice the longest solution's actions, plus this many.
@@ -12,10 +12,10 @@ const MESSAGE_TOOLS: [&str; 5] = ["deliver", "drop", "hold", "release", "duplica
 
 /// A learner's attempt at a step's goals. Undone actions do not count.
 #[derive(Clone, Debug)]
-pub struct Attempt {
+pub struct TaskAttempt {
     /// Tracks the step's goals, followed by its `wrong:` conditions.
-    watch: Watch,
-    unstarted: Watch,
+    watch: GoalTracker,
+    unstarted: GoalTracker,
     goals: usize,
     /// The number of actions and events before the learner's turn, and its time.
     given: (usize, u64, u64),
@@ -26,7 +26,7 @@ pub struct Attempt {
 /// Why the learner should undo or restart an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Stuck {
+pub enum StuckReason {
     /// The step's `wrong:` condition with this index has held.
     Wrong(usize),
     /// The step offers nothing that can still be done.
@@ -35,20 +35,20 @@ pub enum Stuck {
     TooLong,
 }
 
-impl Attempt {
+impl TaskAttempt {
     /// An attempt that begins at this moment of a run.
     #[must_use]
-    pub fn new(run: &Run, step: &Step, shown: &StepPresentation) -> Attempt {
+    pub fn new(run: &Run, step: &LessonStep, shown: &StepPresentation) -> TaskAttempt {
         let goals = step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone());
         let together = (0..step.goals.len()).filter(|goal| shown.kept.get(*goal) == Some(&false));
-        let watch = Watch::new(run, goals.collect()).with_together(together.collect());
+        let watch = GoalTracker::new(run, goals.collect()).with_together(together.collect());
 
         let (world, mut solved) = (run.world(), run.clone());
         // A solution that fails after the learner's own earlier steps still gives an estimate.
         let _ = step.solutions.first().map(|solution| solution.perform(&mut solved));
         let longest = step.solutions.iter().map(|solution| solution.moves.len()).max();
 
-        Attempt {
+        TaskAttempt {
             unstarted: watch.clone(),
             watch,
             goals: step.goals.len(),
@@ -69,7 +69,7 @@ impl Attempt {
 
     /// Returns the tracker of the attempt's goals.
     #[must_use]
-    pub fn watch(&self) -> &Watch {
+    pub fn watch(&self) -> &GoalTracker {
         &self.watch
     }
 
@@ -94,17 +94,17 @@ impl Attempt {
 
     /// Returns why an unfinished attempt is stuck, if it is.
     #[must_use]
-    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<Stuck> {
+    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<StuckReason> {
         if let Some(wrong) = self.watch.reached()[self.goals..].iter().position(|taken| *taken) {
-            return Some(Stuck::Wrong(wrong));
+            return Some(StuckReason::Wrong(wrong));
         }
         if !has_move(run, shown) {
-            return Some(Stuck::NoMove);
+            return Some(StuckReason::NoMove);
         }
 
         let acted_us = run.actions().last().map_or(0, |last| last.when.at_us).max(self.given.2);
         let waited_us = run.world().now_us().saturating_sub(acted_us);
-        (self.actions(run) > self.actions_max || waited_us > self.patience_us).then_some(Stuck::TooLong)
+        (self.actions(run) > self.actions_max || waited_us > self.patience_us).then_some(StuckReason::TooLong)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Recognises the Markdown syntax of a lesson's lines, including the variants that word processors produce.
 
-use super::Flaw;
-use crate::check::goal::Quantity;
+use super::LessonError;
+use crate::check::goal::NumericGoalExpr;
 use crate::i18n::say;
 use crate::spelling::nearest;
 
@@ -39,7 +39,7 @@ pub(super) fn normalised(text: &str) -> String {
 }
 
 /// Whether a line ends a step: `---`, `***`, `___`, or the dash that a word processor makes of the first.
-pub(super) fn is_rule(line: &str) -> bool {
+pub(super) fn is_horizontal_rule(line: &str) -> bool {
     let signs: Vec<char> = line.chars().filter(|sign| *sign != ' ').collect();
     let is_long = signs.len() >= 3 || signs.iter().any(|sign| "—–".contains(*sign));
     is_long && ["-—–", "*", "_"].iter().any(|kind| signs.iter().all(|sign| kind.contains(*sign)))
@@ -58,12 +58,12 @@ pub(super) fn numbered_item(line: &str) -> Option<&str> {
 }
 
 /// An answer after its `[x]` or `[ ]`, and whether it is right.
-pub(super) fn stated(answer: &str) -> Option<(&str, bool)> {
+pub(super) fn checkbox_item(answer: &str) -> Option<(&str, bool)> {
     let marks = [("[x] ", true), ("[X] ", true), ("[ ] ", false), ("[] ", false)];
     marks.into_iter().find_map(|(mark, right)| Some((answer.strip_prefix(mark)?, right)))
 }
 
-/// Parses `![alt](path)` into its two parts. `None` unless the path is below the lesson's folder.
+/// Parses `![alt](decode_path)` into its two parts. `None` unless the path is below the lesson's folder.
 pub(super) fn picture(line: &str) -> Option<(&str, &str)> {
     let (words, address) = line.trim().strip_prefix("![")?.strip_suffix(')')?.split_once("](")?;
     let is_below = !address.starts_with('/') && !address.contains([':', '\\']) && !address.contains("..");
@@ -86,7 +86,7 @@ pub(super) fn keyword<'a>(line: &'a str, known: &[&'static str]) -> Option<(&'st
 }
 
 /// Returns an error for a line of prose that was probably meant as a directive.
-pub(super) fn like_a_directive(line: &str, number: usize) -> Option<Flaw> {
+pub(super) fn suspect_directive(line: &str, number: usize) -> Option<LessonError> {
     let outside_code: String = line.split('`').step_by(2).collect();
     let (word, value) = item(line).unwrap_or(line).split_once([':', '：']).unwrap_or_default();
     let (bare, value) = (word.trim_matches(['*', '_', ' ']), value.trim_matches(['*', '_', ' ']));
@@ -102,7 +102,7 @@ pub(super) fn like_a_directive(line: &str, number: usize) -> Option<Flaw> {
 
     let found: String = line.trim().chars().take(30).collect();
     (is_near || outside_code.contains(" :: "))
-        .then(|| Flaw { line: number, what: say!("lesson-like-a-directive", found) })
+        .then(|| LessonError { line: number, what: say!("lesson-like-a-directive", found) })
 }
 
 /// Whether a directive of format 2 takes such a value. Sentences may begin with the same words.
@@ -111,7 +111,7 @@ fn takes(directive: &str, value: &str) -> bool {
     match directive {
         "show" => items.all(|item| LAYERS.iter().any(|layer| layer.eq_ignore_ascii_case(item))),
         "select" => value.eq_ignore_ascii_case("all"),
-        "number" => value.parse::<Quantity>().is_ok(),
+        "number" => value.parse::<NumericGoalExpr>().is_ok(),
         "values" => value.contains(" of term "),
         _ => items
             .all(|item| item.trim_start_matches('S').split([':', '.']).all(|it| it.parse::<u32>().is_ok())),

@@ -1,25 +1,29 @@
 //! Parses a lesson file, collecting all errors.
 
+pub(super) mod experiments;
 mod format_2;
-pub(super) mod measured;
 mod questions;
 
+use super::experiment_step::ExperimentStep;
 use super::markdown::{
-    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, fence, is_rule, item, keyword, numbered_item, stated,
+    self, DIRECTIVES, DIRECTIVES_2, HEAD, HEAD_2, checkbox_item, fence, is_horizontal_rule, item, keyword,
+    numbered_item,
 };
-use super::measure::MeasureStep;
-use super::presentation::{self, Picture, Presentation, StepPresentation};
-use super::script::{Move, Script, goal_flaw};
+use super::presentation::{self, LessonImage, LessonPresentation, StepPresentation};
+use super::script::{LessonScript, ScriptCommand, goal_error};
 use super::tools::TOOLS;
-use super::{Choice, Flaw, Lesson, Opening, Par, Part, Question, Right, Span, Step, Text, prose};
+use super::{
+    AnswerChoice, ChoiceCorrectness, FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonError, LessonStep,
+    Paragraph, PredictionQuestion, StartBlock, prose,
+};
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
-use crate::console::{self, Command};
-use crate::i18n::{Said, all, say};
+use crate::console::{self, ConsoleCommand};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::MAX_SERVERS;
 use crate::sim::{Seed, Setup, notation};
 use crate::spelling::nearest;
-use crate::timeline::Start;
+use crate::timeline::StartState;
 use std::iter::Peekable;
 use std::str::Lines;
 
@@ -33,7 +37,7 @@ const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 ///
 /// # Errors
 /// All syntax errors, sorted by line.
-pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
+pub fn parse(text: &str) -> Result<Lesson, Vec<LessonError>> {
     parse_presented(text).map(|(lesson, _)| lesson)
 }
 
@@ -41,42 +45,42 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Flaw>> {
 ///
 /// # Errors
 /// All syntax errors, sorted by line.
-pub fn parse_presented(text: &str) -> Result<(Lesson, Presentation), Vec<Flaw>> {
+pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
     if text.len() > TEXT_MAX {
         let what = say!("lesson-too-long", bytes = text.len(), most = TEXT_MAX);
-        return Err(vec![Flaw { line: 1, what }]);
+        return Err(vec![LessonError { line: 1, what }]);
     }
     let text = markdown::normalised(text);
     // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
     read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
 }
 
-fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> {
+fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
     let (lines, presentation) =
-        (text.lines().peekable(), format_2::is_declared(text).then(Presentation::default));
-    let mut parser = Parser {
+        (text.lines().peekable(), format_2::is_declared(text).then(LessonPresentation::default));
+    let mut parser = LessonParser {
         lines,
         line: 0,
-        flaws: Vec::new(),
+        errors: Vec::new(),
         lenient,
         presentation,
         shown: format_2::step(None),
         assignment: None,
-        start: Start::Empty,
+        start: StartState::Empty,
         claims: Vec::new(),
-        measured: MeasureStep::default(),
+        measured: ExperimentStep::default(),
         colon_lines: Vec::new(),
     };
 
     let lesson = parser.lesson();
-    sort_by_key(&mut parser.flaws, |flaw| flaw.line);
-    if !parser.flaws.is_empty() {
-        return Err(parser.flaws);
+    sort_by_key(&mut parser.errors, |flaw| flaw.line);
+    if !parser.errors.is_empty() {
+        return Err(parser.errors);
     }
 
     let mut presentation = match parser.presentation {
-        Some(read) => Presentation { is_format_2: true, ..read },
-        None => Presentation::plain(&lesson),
+        Some(read) => LessonPresentation { is_format_2: true, ..read },
+        None => LessonPresentation::plain(&lesson),
     };
     presentation.colon_lines = parser.colon_lines;
     presentation.is_assignment = parser.assignment.is_some();
@@ -88,42 +92,42 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, Presentation), Vec<Flaw>> 
     Ok((lesson, presentation))
 }
 
-struct Parser<'a> {
+struct LessonParser<'a> {
     lines: Peekable<Lines<'a>>,
     /// The line that was read last, from 1.
     line: usize,
-    flaws: Vec<Flaw>,
+    errors: Vec<LessonError>,
     /// Whether to accept syntax that earlier versions read as prose: capitalised directives, and other
     /// bullets and separators.
     lenient: bool,
     /// In format 2: the steps so far, and the one that is being read.
-    presentation: Option<Presentation>,
+    presentation: Option<LessonPresentation>,
     shown: StepPresentation,
     /// In the students' copy of a lesson: the version of that lesson.
     assignment: Option<String>,
     /// The state of the last `start` block.
-    start: Start,
+    start: StartState,
     /// This step's `reachable` and `impossible` choices: each one's line, and whether it says `reachable`.
     claims: Vec<(usize, bool)>,
     /// The current step's lines about an experiment.
-    measured: MeasureStep,
+    measured: ExperimentStep,
     colon_lines: Vec<(usize, String)>,
 }
 
-impl<'a> Parser<'a> {
+impl<'a> LessonParser<'a> {
     fn next(&mut self) -> Option<&'a str> {
         let line = self.lines.next()?;
         self.line += 1;
         Some(line.trim_end())
     }
 
-    fn flaw(&mut self, line: usize, what: Said) {
-        self.flaws.push(Flaw { line, what });
+    fn report(&mut self, line: usize, what: LocalizedText) {
+        self.errors.push(LessonError { line, what });
     }
 
     /// Returns the value, or reports the error at the current line.
-    fn need<T>(&mut self, read: Result<T, Said>) -> Option<T> {
-        read.map_err(|what| self.flaw(self.line, what)).ok()
+    fn ok_or_report<T>(&mut self, read: Result<T, LocalizedText>) -> Option<T> {
+        read.map_err(|what| self.report(self.line, what)).ok()
     }
 
     fn lesson(&mut self) -> Lesson {
@@ -132,20 +136,20 @@ impl<'a> Parser<'a> {
         self.skip_empty_lines();
         match self.next().and_then(|line| line.trim_start().strip_prefix('#')) {
             Some(title) => lesson.title = title.trim_start_matches('#').trim().into(),
-            None => self.flaw(1, say!("lesson-no-title")),
+            None => self.report(1, say!("lesson-no-title")),
         }
         self.head(&mut lesson);
 
-        let mut step = Step::begin(self.line + 1);
+        let mut step = LessonStep::begin(self.line + 1);
         while let Some(line) = self.next() {
-            if line == "---" || self.lenient && is_rule(line) {
-                let next = Step::begin(self.line + 1);
-                self.end(std::mem::replace(&mut step, next), &mut lesson);
+            if line == "---" || self.lenient && is_horizontal_rule(line) {
+                let next = LessonStep::begin(self.line + 1);
+                self.end_step(std::mem::replace(&mut step, next), &mut lesson);
             } else {
-                self.in_step(line, &mut step);
+                self.step_line(line, &mut step);
             }
         }
-        self.end(step, &mut lesson);
+        self.end_step(step, &mut lesson);
         lesson
     }
 
@@ -165,7 +169,7 @@ impl<'a> Parser<'a> {
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             match (name, number) {
                 ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
-                ("par", _) if let Ok(par @ Par { gestures: 1.., .. }) = value.parse() => {
+                ("par", _) if let Ok(par @ FewestMoves { gestures: 1.., .. }) = value.parse() => {
                     lesson.par = Some(par)
                 }
                 ("assignment", _)
@@ -174,14 +178,16 @@ impl<'a> Parser<'a> {
                     self.assignment = Some(value.into());
                 }
                 ("source", _) => lesson.source = value.into(),
-                ("minutes" | "par", _) => self.flaw(self.line, say!("lesson-no-number", name, found = value)),
+                ("minutes" | "par", _) => {
+                    self.report(self.line, say!("lesson-no-number", name, found = value))
+                }
                 _ if self.presentation.is_some() => self.head_of_format_2(name, value),
                 _ => self.unknown("head", name, &HEAD_2[..4]),
             }
         }
         if !minutes {
             // In an empty file, the line number is still 0.
-            self.flaw(self.line.max(1), say!("lesson-no-minutes"));
+            self.report(self.line.max(1), say!("lesson-no-minutes"));
         }
     }
 
@@ -194,7 +200,7 @@ impl<'a> Parser<'a> {
         if self.lenient && filled.next().is_some_and(|line| keyword(line, self.head_words()).is_some()) {
             self.skip_empty_lines();
         }
-        let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_rule(line));
+        let more = self.lines.peek().is_some_and(|line| !line.trim().is_empty() && !is_horizontal_rule(line));
         more.then(|| self.next()).flatten()
     }
 
@@ -204,24 +210,24 @@ impl<'a> Parser<'a> {
             Some(near) => say!("lesson-misspelled", kind, found, near),
             None => say!("lesson-unknown", kind, found, known = all(known.iter().copied())),
         };
-        self.flaw(self.line, what);
+        self.report(self.line, what);
     }
 
     /// Checks the finished step, and adds it to the lesson.
-    fn end(&mut self, mut step: Step, lesson: &mut Lesson) {
+    fn end_step(&mut self, mut step: LessonStep, lesson: &mut Lesson) {
         self.end_question(&mut step);
         self.end_measured(&step);
         self.end_in_format_2(&mut step);
         if step.prose.is_empty() {
-            self.flaw(step.line, say!("lesson-empty-step"));
+            self.report(step.line, say!("lesson-empty-step"));
         }
         if !step.goals.is_empty() && step.solutions.is_empty() && self.assignment.is_none() {
-            self.flaw(step.goals[0].line, say!("lesson-no-solution"));
+            self.report(step.goals[0].line, say!("lesson-no-solution"));
         }
         lesson.steps.push(step);
     }
 
-    fn in_step(&mut self, line: &'a str, step: &mut Step) {
+    fn step_line(&mut self, line: &'a str, step: &mut LessonStep) {
         if let Some(block) = fence(line).filter(|_| self.lenient || line.starts_with("```")) {
             return self.block(block, step);
         }
@@ -229,14 +235,14 @@ impl<'a> Parser<'a> {
         let question = step.question.as_mut();
         let is_asking =
             self.assignment.is_none() && question.as_ref().is_some_and(|it| it.because.is_empty());
-        let is_marked = |text: &&str| text.contains("::") || stated(text).is_some();
+        let is_marked = |text: &&str| text.contains("::") || checkbox_item(text).is_some();
         let bullet =
             item(line).filter(|text| is_asking || is_marked(text)).or(numbered_item(line).filter(is_marked));
         if let Some(choice) = bullet.filter(|_| self.lenient || line.starts_with("- ")) {
             let choice = self.choice(choice);
             return match (question, choice) {
                 (Some(question), Some(choice)) => question.choices.push(choice),
-                (None, _) => self.flaw(self.line, say!("lesson-choice-without-question")),
+                (None, _) => self.report(self.line, say!("lesson-choice-without-question")),
                 _ => {}
             };
         }
@@ -245,7 +251,7 @@ impl<'a> Parser<'a> {
             let reply = self.text(reply);
             return match question.choices.last_mut() {
                 Some(choice) => choice.reply = Some(reply),
-                None => self.flaw(self.line, say!("lesson-reply-without-choice")),
+                None => self.report(self.line, say!("lesson-reply-without-choice")),
             };
         }
 
@@ -257,15 +263,15 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a paragraph, up to a blank line. Each list item and heading is a paragraph of its own.
-    fn paragraph(&mut self, first: &str, step: &mut Step) {
+    fn paragraph(&mut self, first: &str, step: &mut LessonStep) {
         if let Some((_, heading)) =
             first.split_once("# ").filter(|(marks, _)| marks.bytes().all(|mark| mark == b'#'))
         {
-            return step.prose.push(vec![Span::Strong(heading.trim().into())]);
+            return step.prose.push(vec![InlineSpan::Strong(heading.trim().into())]);
         }
         if let Some((words, address)) = markdown::picture(first).filter(|_| self.presentation.is_some()) {
-            self.shown.pictures.push(Picture { paragraph: step.prose.len(), address: address.into() });
-            return step.prose.push(vec![Span::Plain(words.into())]);
+            self.shown.pictures.push(LessonImage { paragraph: step.prose.len(), address: address.into() });
+            return step.prose.push(vec![InlineSpan::Plain(words.into())]);
         }
 
         self.note_colon(first);
@@ -275,7 +281,7 @@ impl<'a> Parser<'a> {
         // A line of a paragraph may well begin with the “8.” of “Figure 8.”
         let is_next_item =
             |line: &str| numbered_item(line).is_some() && (is_numbered || line.trim_start().starts_with('1'));
-        while self.lines.peek().is_some_and(|line| goes_on(line) && !is_next_item(line)) {
+        while self.lines.peek().is_some_and(|line| continues_paragraph(line) && !is_next_item(line)) {
             let line = self.next().unwrap_or_default();
             self.note_colon(line);
             words.push(' ');
@@ -290,11 +296,11 @@ impl<'a> Parser<'a> {
         self.colon_lines.extend(line.contains([':', '：']).then(|| (self.line, line.into())));
     }
 
-    fn text(&mut self, text: &str) -> Text {
-        self.need(prose::read(text)).unwrap_or_default()
+    fn text(&mut self, text: &str) -> Paragraph {
+        self.ok_or_report(prose::read(text)).unwrap_or_default()
     }
 
-    fn directive(&mut self, word: &str, rest: &'a str, step: &mut Step) {
+    fn directive(&mut self, word: &str, rest: &'a str, step: &mut LessonStep) {
         match word {
             "tools" if self.presentation.is_some() => {
                 self.shown.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest));
@@ -303,36 +309,37 @@ impl<'a> Parser<'a> {
             "ask" => {
                 let text = self.text(rest);
                 if step.question.is_some() {
-                    self.flaw(self.line, say!("lesson-second-question"));
+                    self.report(self.line, say!("lesson-second-question"));
                 }
-                let (line, because) = (self.line, Text::new());
-                step.question = Some(Question { line, text, choices: Vec::new(), because, then: None });
+                let (line, because) = (self.line, Paragraph::new());
+                step.question =
+                    Some(PredictionQuestion { line, text, choices: Vec::new(), because, then: None });
             }
             "because" => {
                 let because = self.text(rest);
                 match &mut step.question {
                     Some(question) => question.because = because,
-                    None => self.flaw(self.line, say!("lesson-reason-without-question")),
+                    None => self.report(self.line, say!("lesson-reason-without-question")),
                 }
             }
             _ if DIRECTIVES_2.contains(&word) && self.presentation.is_none() => {
-                self.flaw(self.line, say!("lesson-needs-format", word));
+                self.report(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
-                let part = match measured::split_condition(rest).filter(|_| self.presentation.is_some()) {
+                let part = match experiments::split_condition(rest).filter(|_| self.presentation.is_some()) {
                     // No run reaches this goal: only the experiment's results do.
                     Some((words, condition)) => {
                         self.measured.goals.push((self.line, condition.trim().into()));
-                        self.part(&format!("{words}:: leaders < 0"))
+                        self.labelled_goal(&format!("{words}:: leaders < 0"))
                     }
-                    None => self.part(rest),
+                    None => self.labelled_goal(rest),
                 };
                 step.goals.extend(part);
                 self.shown.kept.push(word == "kept");
             }
             "show" | "point" | "values" | "do" | "slider" => self.directive_of_format_2(word, rest),
             "select" | "number" | "points" | "order" => self.about_answer(word, rest, step),
-            "wrong" => step.wrong.extend(self.part(rest)),
+            "wrong" => step.wrong.extend(self.labelled_goal(rest)),
             "hint" if rest.eq_ignore_ascii_case("search") => step.searchable = true,
             "hint" => {
                 let hint = self.text(rest);
@@ -362,49 +369,49 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses `text :: condition`.
-    fn part(&mut self, rest: &str) -> Option<Part> {
+    fn labelled_goal(&mut self, rest: &str) -> Option<LabelledGoal> {
         let Some((text, goal)) = rest.rsplit_once("::") else {
-            self.flaw(self.line, say!("lesson-no-condition"));
+            self.report(self.line, say!("lesson-no-condition"));
             return None;
         };
         let goal = self.goal(goal)?;
-        Some(Part { line: self.line, text: self.text(text), goal })
+        Some(LabelledGoal { line: self.line, text: self.text(text), goal })
     }
 
     fn goal(&mut self, text: &str) -> Option<Goal> {
-        self.need(text.trim().parse::<Goal>().map_err(|why| goal_flaw(&why)))
+        self.ok_or_report(text.trim().parse::<Goal>().map_err(|why| goal_error(&why)))
     }
 
-    fn choice(&mut self, rest: &str) -> Option<Choice> {
+    fn choice(&mut self, rest: &str) -> Option<AnswerChoice> {
         let measured = self.take_measured_answer(rest);
         let rest = measured.unwrap_or(rest);
-        let (text, right) = match (stated(rest), rest.rsplit_once("::")) {
-            (Some((text, right)), _) => (text, Right::Stated(right)),
+        let (text, right) = match (checkbox_item(rest), rest.rsplit_once("::")) {
+            (Some((text, right)), _) => (text, ChoiceCorrectness::Stated(right)),
             (None, _) if measured.is_some() => {
-                self.flaw(self.line, say!("measure-needs-mark"));
-                (rest, Right::Stated(false))
+                self.report(self.line, say!("measure-needs-mark"));
+                (rest, ChoiceCorrectness::Stated(false))
             }
             (None, Some((text, claim))) if ["reachable", "impossible"].contains(&claim.trim()) => {
                 self.claims.push((self.line, claim.trim() == "reachable"));
-                (text, Right::Stated(false))
+                (text, ChoiceCorrectness::Stated(false))
             }
-            (None, Some((text, goal))) => (text, Right::If(self.goal(goal)?)),
+            (None, Some((text, goal))) => (text, ChoiceCorrectness::If(self.goal(goal)?)),
             (None, None) => {
-                self.flaw(self.line, say!("lesson-undecided-choice"));
+                self.report(self.line, say!("lesson-undecided-choice"));
                 return None;
             }
         };
-        Some(Choice { line: self.line, text: self.text(text), right, reply: None })
+        Some(AnswerChoice { line: self.line, text: self.text(text), right, reply: None })
     }
 
     // Commands.
 
-    fn block(&mut self, name: &str, step: &mut Step) {
+    fn block(&mut self, name: &str, step: &mut LessonStep) {
         let begin = self.line;
         let mut lines = Vec::new();
         loop {
             match self.next() {
-                None => return self.flaw(begin, say!("lesson-open-block")),
+                None => return self.report(begin, say!("lesson-open-block")),
                 Some(line) if fence(line) == Some("") => break,
                 Some(line) => lines.push((self.line, line)),
             }
@@ -415,9 +422,9 @@ impl<'a> Parser<'a> {
             return;
         }
         let plays = name == "play" && self.presentation.is_some();
-        if !plays && is_for_readers(&name, &lines) {
+        if !plays && is_code_sample(&name, &lines) {
             let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
-            return step.prose.push(vec![Span::Code(code.join("\n") + "\n")]);
+            return step.prose.push(vec![InlineSpan::Code(code.join("\n") + "\n")]);
         }
 
         let commands: Vec<(usize, String)> =
@@ -433,7 +440,7 @@ impl<'a> Parser<'a> {
         let script = self.script(begin, &lines);
         match (name, &mut step.question) {
             ("then", Some(question)) => question.then = Some(script),
-            ("then", None) => self.flaw(begin, say!("lesson-event-without-question")),
+            ("then", None) => self.report(begin, say!("lesson-event-without-question")),
             _ if plays => {
                 self.shown.plays = true;
                 step.solutions.push(script);
@@ -448,20 +455,20 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> Script {
+    fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
         let mut moves = Vec::new();
         for (line, text) in lines {
-            match Move::read(text) {
+            match ScriptCommand::read(text) {
                 Ok(one) => moves.push((*line, one)),
-                Err(what) => self.flaw(*line, what),
+                Err(what) => self.report(*line, what),
             }
         }
-        Script { line, moves }
+        LessonScript { line, moves }
     }
 
     /// Parses a `start` block. Lines that set the setup or state apply first, and the others become commands.
-    fn opening(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> Opening {
-        let (mut setup, mut start, mut rest) = (Setup::new(5, 1), Start::Empty, Vec::new());
+    fn opening(&mut self, begin: usize, lines: Vec<(usize, &str)>) -> StartBlock {
+        let (mut setup, mut start, mut rest) = (Setup::new(5, 1), StartState::Empty, Vec::new());
         for (line, text) in lines {
             let (word, value) = text.split_once(' ').unwrap_or((text, ""));
             let set = match word {
@@ -470,14 +477,16 @@ impl<'a> Parser<'a> {
                 _ if is_state(text) => {
                     // A state may have a line for each server.
                     let whole = match &start {
-                        Start::State(before) if !text.starts_with("S1") => format!("{before} / {text}"),
+                        StartState::State(before) if !text.starts_with("S1") => format!("{before} / {text}"),
                         _ => text.into(),
                     };
-                    state(&whole).map(|servers| (setup.servers, start) = (servers, Start::State(whole)))
+                    state(&whole).map(|servers| (setup.servers, start) = (servers, StartState::State(whole)))
                 }
                 _ => match console::parse(text) {
-                    Ok(Command::Set(setting)) if !setting.is_of_link() => setting.put(&mut setup.options),
-                    Ok(Command::Rule(rule, on)) => {
+                    Ok(ConsoleCommand::Set(setting)) if !setting.is_of_link() => {
+                        setting.apply(&mut setup.options)
+                    }
+                    Ok(ConsoleCommand::Rule(rule, on)) => {
                         setup.rules_off = setup.rules_off.set(rule, on);
                         Ok(())
                     }
@@ -488,16 +497,16 @@ impl<'a> Parser<'a> {
                 },
             };
             if let Err(what) = set {
-                self.flaw(line, what);
+                self.report(line, what);
             }
         }
-        Opening { line: begin, setup, start, script: self.script(begin, &rest) }
+        StartBlock { line: begin, setup, start, script: self.script(begin, &rest) }
     }
 }
 
-impl Step {
-    pub(super) fn begin(line: usize) -> Step {
-        Step {
+impl LessonStep {
+    pub(super) fn begin(line: usize) -> LessonStep {
+        LessonStep {
             line,
             prose: Vec::new(),
             opening: None,
@@ -516,14 +525,14 @@ impl Step {
 }
 
 /// Whether a line belongs to the paragraph above it.
-pub(super) fn goes_on(line: &str) -> bool {
+pub(super) fn continues_paragraph(line: &str) -> bool {
     let begins =
         fence(line).or(item(line)).is_some() || line.trim_start().starts_with("> ") || line.starts_with('#');
     !begins
         && !is_directive(line)
         && markdown::picture(line).is_none()
         && !line.trim().is_empty()
-        && !is_rule(line)
+        && !is_horizontal_rule(line)
 }
 
 pub(super) fn is_directive(line: &str) -> bool {
@@ -549,22 +558,23 @@ fn command(line: &str) -> String {
 
 /// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
 /// holds only commands, is probably a typo instead.
-fn is_for_readers(name: &str, lines: &[(usize, &str)]) -> bool {
-    let is_command = |line: &str| is_state(line) || line.starts_with("servers ") || Move::read(line).is_ok();
+fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
+    let is_command =
+        |line: &str| is_state(line) || line.starts_with("servers ") || ScriptCommand::read(line).is_ok();
     let all_commands =
         lines.iter().map(|(_, line)| command(line)).all(|line| line.is_empty() || is_command(&line));
     name == "text" || nearest(name, BLOCKS.into_iter()).is_none() && !all_commands
 }
 
-fn count(text: &str) -> Result<u8, Said> {
+fn count(text: &str) -> Result<u8, LocalizedText> {
     let count = text.trim().parse().ok().filter(|count| (1..=MAX_SERVERS).contains(count));
     count.ok_or_else(|| say!("lesson-no-count", most = u64::from(MAX_SERVERS), found = text))
 }
 
-fn seed(text: &str) -> Result<Seed, Said> {
+fn seed(text: &str) -> Result<Seed, LocalizedText> {
     text.trim().parse().map(Seed).map_err(|_| say!("lesson-no-number", name = "seed", found = text))
 }
 
-fn state(text: &str) -> Result<u8, Said> {
+fn state(text: &str) -> Result<u8, LocalizedText> {
     notation::parse(text).map(|states| states.len() as u8).map_err(|why| say!("lesson-no-state", why))
 }

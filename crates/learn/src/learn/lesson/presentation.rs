@@ -1,8 +1,8 @@
 //! How a lesson is shown: what format 2 of a lesson file adds to a [`Lesson`].
 
-use super::tools::acts_for;
-use super::{AnswerKind, HIDDEN, Lesson, MeasureStep, Move, NUMBER_MAX};
-use crate::i18n::{Said, say};
+use super::tools::tools_for_command;
+use super::{AnswerKind, ExperimentStep, HIDDEN, Lesson, NUMBER_MAX, ScriptCommand};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::{Action, Digest};
 use crate::timeline::Run;
@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 /// How a lesson is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-pub struct Presentation {
+pub struct LessonPresentation {
     /// A digest of the file's steps, commands, conditions and right answers. Translations share it.
     pub version: String,
     /// The version of the students' copy. It omits the right answers, which students could work out from a
@@ -46,7 +46,7 @@ pub struct StepPresentation {
     /// The tools on the step's card. `None` offers all.
     pub tools: Option<Vec<String>>,
     /// The step's buttons and sliders.
-    pub controls: Vec<Control>,
+    pub controls: Vec<LessonControl>,
     /// For each goal, whether it stays ticked after it stops holding.
     pub kept: Vec<bool>,
     /// Whether the first solution is a `play` block, which the learner only watches.
@@ -58,15 +58,15 @@ pub struct StepPresentation {
     /// The points for reaching all goals, if the lesson sets them.
     pub goal_points: Option<u32>,
     /// The step's images.
-    pub pictures: Vec<Picture>,
+    pub pictures: Vec<LessonImage>,
     /// The experiment that the step shows instead of a cluster.
-    pub measure: Option<MeasureStep>,
+    pub measure: Option<ExperimentStep>,
 }
 
 /// A picture among a step's paragraphs.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Picture {
+pub struct LessonImage {
     /// The index of the paragraph that holds the alternative text.
     pub paragraph: usize,
     /// The image's path, relative to the lesson's folder.
@@ -76,7 +76,7 @@ pub struct Picture {
 /// A button or a slider.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct Control {
+pub struct LessonControl {
     /// The control's label.
     pub label: String,
     /// The slider's range. `None` for a button.
@@ -87,7 +87,7 @@ pub struct Control {
     commands: Vec<String>,
 }
 
-impl Presentation {
+impl LessonPresentation {
     /// The right answer to a step's question, in a run in which its event has happened.
     #[must_use]
     pub fn right(&self, lesson: &Lesson, step: usize, run: &Run) -> Option<usize> {
@@ -107,14 +107,14 @@ impl Presentation {
 
     /// Returns the default presentation, for generated lessons and those in format 1.
     #[must_use]
-    pub fn plain(lesson: &Lesson) -> Presentation {
+    pub fn plain(lesson: &Lesson) -> LessonPresentation {
         let steps = lesson.steps.iter().map(|step| StepPresentation {
             tools: step.tools.clone(),
             kept: vec![true; step.goals.len()],
             order: (0..step.question.as_ref().map_or(0, |question| question.choices.len())).collect(),
             ..StepPresentation::default()
         });
-        Presentation { asks_rule: true, steps: steps.collect(), ..Presentation::default() }
+        LessonPresentation { asks_rule: true, steps: steps.collect(), ..LessonPresentation::default() }
     }
 
     /// The name under which progress in this version of a lesson is stored.
@@ -130,8 +130,13 @@ pub fn unversioned(progress_name: &str) -> &str {
     progress_name.rsplit_once('@').map_or(progress_name, |(lesson, _)| lesson)
 }
 
-/// The [`Presentation::version`] of a lesson.
-pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, with_key: bool) -> String {
+/// The [`LessonPresentation::version`] of a lesson.
+pub(super) fn version(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    text: &str,
+    with_key: bool,
+) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let line = |number: usize| lines.get(number - 1).copied().unwrap_or_default().trim();
     let mut digest = Digest::default();
@@ -155,13 +160,13 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
         for choice in question.iter().flat_map(|question| &question.choices) {
             match &choice.right {
                 _ if !with_key => add("choice"),
-                super::Right::Stated(right) => add(&right.to_string()),
-                super::Right::If(goal) => add(&goal.to_string()),
+                super::ChoiceCorrectness::Stated(right) => add(&right.to_string()),
+                super::ChoiceCorrectness::If(goal) => add(&goal.to_string()),
             }
         }
 
         step.goals.iter().for_each(|part| add(&part.goal.to_string()));
-        if let Some(MeasureStep { block: (_, block), goals, .. }) = &shown.measure {
+        if let Some(ExperimentStep { block: (_, block), goals, .. }) = &shown.measure {
             block
                 .lines()
                 .map(str::trim)
@@ -173,9 +178,9 @@ pub(super) fn version(lesson: &Lesson, presentation: &Presentation, text: &str, 
     digest.to_string().chars().take(8).collect()
 }
 
-impl Control {
+impl LessonControl {
     /// Reads what follows `do:` or `slider:`.
-    pub(super) fn read(text: &str, is_slider: bool) -> Result<Control, Said> {
+    pub(super) fn read(text: &str, is_slider: bool) -> Result<LessonControl, LocalizedText> {
         let usage = || {
             let usage = match is_slider {
                 true => "slider: Timeout :: option election 150-{150..600}ms",
@@ -194,9 +199,11 @@ impl Control {
 
         let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
         let plays = commands.pop_if(|last| last == "play").is_some();
-        let control = Control { label: label.trim().into(), range, plays, commands };
+        let control = LessonControl { label: label.trim().into(), range, plays, commands };
 
-        let takes_time = |one: &Move| matches!(one, Move::Wait(_) | Move::Events(_) | Move::Until(_));
+        let takes_time = |one: &ScriptCommand| {
+            matches!(one, ScriptCommand::Wait(_) | ScriptCommand::Events(_) | ScriptCommand::Until(_))
+        };
         if control.moves(control.first_value())?.iter().any(takes_time) {
             return Err(say!("lesson-control-waits"));
         }
@@ -209,25 +216,25 @@ impl Control {
         self.range.as_ref().map_or(0, |range| *range.start())
     }
 
-    fn moves(&self, value: u32) -> Result<Vec<Move>, Said> {
+    fn moves(&self, value: u32) -> Result<Vec<ScriptCommand>, LocalizedText> {
         let filled = |command: &String| match self.range {
             Some(_) => command.replace("{}", &value.to_string()),
             None => command.clone(),
         };
-        self.commands.iter().map(|command| Move::read(&filled(command))).collect()
+        self.commands.iter().map(|command| ScriptCommand::read(&filled(command))).collect()
     }
 
     /// Returns the tools that correspond to the control's commands.
     pub(super) fn tools(&self) -> Vec<String> {
         let moves = self.moves(self.first_value()).unwrap_or_default();
-        moves.iter().flat_map(|one| acts_for(one.word())).map(String::from).collect()
+        moves.iter().flat_map(|one| tools_for_command(one.word())).map(String::from).collect()
     }
 
     /// Returns the actions that the control would perform, with its slider at `value`.
     ///
     /// # Errors
     /// Why one of its commands would fail.
-    pub fn actions(&self, run: &Run, value: u32) -> Result<Vec<Action>, Said> {
+    pub fn actions(&self, run: &Run, value: u32) -> Result<Vec<Action>, LocalizedText> {
         let mut tried = run.clone();
         self.moves(value)?.iter().try_for_each(|one| one.perform(&mut tried))?;
         Ok(tried.actions()[run.actions().len()..].iter().map(|done| done.action.clone()).collect())

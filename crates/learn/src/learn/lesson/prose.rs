@@ -1,17 +1,17 @@
 //! Parses the inline markup of a lesson's text. HTML stays plain text, so a lesson cannot inject anything
 //! into the page.
 
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::learn::figure2::PARTS;
 use crate::raft::{Index, Rule, ServerId};
 use crate::spelling::nearest;
 
 /// A paragraph.
-pub type Text = Vec<Span>;
+pub type Paragraph = Vec<InlineSpan>;
 
 /// A piece of a paragraph.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Span {
+pub enum InlineSpan {
     /// Plain text.
     Plain(String),
     /// Emphasis: `*words*`.
@@ -19,12 +19,12 @@ pub enum Span {
     /// Inline code: `` `words` ``.
     Code(String),
     /// A reference to a server, link, entry or rule: `[S1]`, or `[the leader](S1)`.
-    Thing(String, Thing),
+    Thing(String, ReferenceTarget),
 }
 
 /// The target of a reference in a lesson's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum ReferenceTarget {
     /// `S1`: a server.
     Server(ServerId),
     /// `S1>S2`: the link between two servers.
@@ -35,18 +35,18 @@ pub enum Thing {
     Rule(Rule),
 }
 
-impl Thing {
-    pub(super) fn read(text: &str) -> Option<Thing> {
+impl ReferenceTarget {
+    pub(super) fn read(text: &str) -> Option<ReferenceTarget> {
         if let Some(rule) = PARTS.iter().flat_map(|(_, rules)| *rules).find(|rule| rule.name() == text) {
-            return Some(Thing::Rule(*rule));
+            return Some(ReferenceTarget::Rule(*rule));
         }
         let server = |text: &str| text.parse::<ServerId>().ok();
         if let Some((from, to)) = text.split_once('>') {
-            return Some(Thing::Link(server(from)?, server(to)?));
+            return Some(ReferenceTarget::Link(server(from)?, server(to)?));
         }
         match text.split_once(':') {
-            Some((id, index)) => Some(Thing::Entry(server(id)?, Index(index.parse().ok()?))),
-            None => server(text).map(Thing::Server),
+            Some((id, index)) => Some(ReferenceTarget::Entry(server(id)?, Index(index.parse().ok()?))),
+            None => server(text).map(ReferenceTarget::Server),
         }
     }
 }
@@ -55,13 +55,13 @@ impl Thing {
 ///
 /// # Errors
 /// If brackets look like a reference, but have no valid target.
-pub(super) fn read(text: &str) -> Result<Text, Said> {
+pub(super) fn read(text: &str) -> Result<Paragraph, LocalizedText> {
     let (mut spans, mut plain, mut rest) = (Vec::new(), String::new(), text.trim());
     while let Some(letter) = rest.chars().next() {
         let follows_space = plain.ends_with(' ');
         match marked(rest, follows_space)? {
             Some((marked, after)) => {
-                spans.extend((!plain.is_empty()).then(|| Span::Plain(std::mem::take(&mut plain))));
+                spans.extend((!plain.is_empty()).then(|| InlineSpan::Plain(std::mem::take(&mut plain))));
                 spans.extend(marked);
                 rest = after;
             }
@@ -71,25 +71,25 @@ pub(super) fn read(text: &str) -> Result<Text, Said> {
             }
         }
     }
-    spans.extend((!plain.is_empty()).then_some(Span::Plain(plain)));
+    spans.extend((!plain.is_empty()).then_some(InlineSpan::Plain(plain)));
     Ok(spans)
 }
 
 /// Spans, and the text after them.
-type Marked<'a> = Option<(Vec<Span>, &'a str)>;
+type ParsedMarkup<'a> = Option<(Vec<InlineSpan>, &'a str)>;
 
 /// Parses the markup at the start of `text`. An unmatched delimiter is plain text, as in Markdown.
-fn marked(text: &str, follows_space: bool) -> Result<Marked<'_>, Said> {
+fn marked(text: &str, follows_space: bool) -> Result<ParsedMarkup<'_>, LocalizedText> {
     let between =
         |mark: &str| text.strip_prefix(mark)?.split_once(mark).filter(|(words, _)| !words.is_empty());
-    let one = |span: fn(String) -> Span, (words, after): (&str, _)| (vec![span(words.into())], after);
+    let one = |span: fn(String) -> InlineSpan, (words, after): (&str, _)| (vec![span(words.into())], after);
     Ok(match text.as_bytes() {
         [b'\\', sign, ..] if b"*`[]:\\<#-".contains(sign) => {
-            Some(one(Span::Plain, (&text[1..2], &text[2..])))
+            Some(one(InlineSpan::Plain, (&text[1..2], &text[2..])))
         }
         [b'*', b' ', ..] if follows_space => None,
-        [b'*', ..] => between("**").or_else(|| between("*")).map(|found| one(Span::Strong, found)),
-        [b'`', ..] => between("`").map(|found| one(Span::Code, found)),
+        [b'*', ..] => between("**").or_else(|| between("*")).map(|found| one(InlineSpan::Strong, found)),
+        [b'`', ..] => between("`").map(|found| one(InlineSpan::Code, found)),
         [b'!', b'[', ..] => bracket(&text[2..])?.filter(|(spans, _)| spans.len() > 1),
         [b'[', ..] => bracket(&text[1..])?,
         _ => None,
@@ -97,7 +97,7 @@ fn marked(text: &str, follows_space: bool) -> Result<Marked<'_>, Said> {
 }
 
 /// Parses what follows a `[`: a reference, or a web link, whose URL becomes a span of its own.
-fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
+fn bracket(inside: &str) -> Result<ParsedMarkup<'_>, LocalizedText> {
     let is_server = |text: &str| {
         text.strip_prefix('S').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
     };
@@ -107,11 +107,14 @@ fn bracket(inside: &str) -> Result<Marked<'_>, Said> {
 
     let named = after.strip_prefix('(').and_then(|after| after.split_once(')'));
     let (target, after) = named.unwrap_or((words, after));
-    if let Some(thing) = Thing::read(target) {
-        return Ok(Some((vec![Span::Thing(words.into(), thing)], after)));
+    if let Some(thing) = ReferenceTarget::read(target) {
+        return Ok(Some((vec![InlineSpan::Thing(words.into(), thing)], after)));
     }
     if named.is_some() && target.contains(['/', '.', '#']) {
-        return Ok(Some(([format!("{words} ("), target.into(), ")".into()].map(Span::Plain).into(), after)));
+        return Ok(Some((
+            [format!("{words} ("), target.into(), ")".into()].map(InlineSpan::Plain).into(),
+            after,
+        )));
     }
 
     let rules = PARTS.iter().flat_map(|(_, rules)| *rules).map(|rule| rule.name());
@@ -131,14 +134,14 @@ mod tests {
         assert_eq!(
             read("<b>Now</b> *only* [S1] leads `L4`, see [its log](S1:3)").unwrap(),
             [
-                Span::Plain("<b>Now</b> ".into()),
-                Span::Strong("only".into()),
-                Span::Plain(" ".into()),
-                Span::Thing("S1".into(), Thing::Server(s1)),
-                Span::Plain(" leads ".into()),
-                Span::Code("L4".into()),
-                Span::Plain(", see ".into()),
-                Span::Thing("its log".into(), Thing::Entry(s1, Index(3))),
+                InlineSpan::Plain("<b>Now</b> ".into()),
+                InlineSpan::Strong("only".into()),
+                InlineSpan::Plain(" ".into()),
+                InlineSpan::Thing("S1".into(), ReferenceTarget::Server(s1)),
+                InlineSpan::Plain(" leads ".into()),
+                InlineSpan::Code("L4".into()),
+                InlineSpan::Plain(", see ".into()),
+                InlineSpan::Thing("its log".into(), ReferenceTarget::Entry(s1, Index(3))),
             ]
         );
     }

@@ -1,16 +1,16 @@
 //! Generates practice questions from the states of random runs. The simulator decides the answers.
 
 use super::script::act;
-use super::{Lesson, Move, Span, parse};
+use super::{InlineSpan, Lesson, ScriptCommand, parse};
 use crate::check::goal::can_win;
 use crate::collections;
-use crate::explain::{Scene, sentence};
-use crate::explore::{self, Grain, Plan};
-use crate::i18n::{Arg, Said, all, say};
-use crate::questions::{self, Asked, Slot};
+use crate::explain::{TraceContext, sentence};
+use crate::explore::{self, FaultPlan, Granularity};
+use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::questions::{self, LogEntryRef, QuestionAtEvent};
 use crate::raft::{Index, RoleName, Rules, ServerId, Term, Timer};
 use crate::sim::{Action, Endpoint, Server, Setup, notation};
-use crate::timeline::{Recording, Run, Start};
+use crate::timeline::{Recording, Run, StartState};
 
 /// How long the run is that leads to a question, in microseconds.
 const RUN_US: u64 = 1_500_000;
@@ -22,18 +22,18 @@ const SERVERS: u8 = 5;
 
 /// A generated question.
 #[derive(Clone, Debug)]
-pub struct Quiz {
+pub struct GeneratedQuiz {
     /// A one-step lesson that asks the question.
     pub lesson: Lesson,
     /// For each answer, a run that confirms or refutes it. No run can show that a state is impossible.
-    pub evidence: Vec<Option<Evidence>>,
+    pub evidence: Vec<Option<EvidenceRun>>,
 }
 
 /// A run that settles a question.
 #[derive(Clone, Debug)]
-pub struct Evidence {
+pub struct EvidenceRun {
     /// The title shown while the run plays.
-    pub title: Said,
+    pub title: LocalizedText,
     /// The run.
     pub run: Recording,
     /// The number of events before the part that is shown.
@@ -41,8 +41,8 @@ pub struct Evidence {
 }
 
 /// A question, before it is written as a lesson.
-struct Question {
-    ask: Said,
+struct QuestionDraft {
+    ask: LocalizedText,
     /// Each answer as a line of a lesson.
     choices: Vec<String>,
     /// The commands whose effect is to be predicted. Empty if the question is about the state itself.
@@ -50,40 +50,47 @@ struct Question {
     /// The engine's explanation of this case, from the run after the predicted event.
     case: Box<dyn Fn(&Run) -> String>,
     /// The general rule.
-    because: Said,
-    evidence: Vec<Option<Evidence>>,
+    because: LocalizedText,
+    evidence: Vec<Option<EvidenceRun>>,
 }
 
 /// The engine's answer to a question.
-fn answer_to(question: questions::Question) -> Box<dyn Fn(&Run) -> String> {
-    Box::new(move |run| Asked::from(question).answer(run).text)
+fn answer_to(question: questions::RunQuestion) -> Box<dyn Fn(&Run) -> String> {
+    Box::new(move |run| QuestionAtEvent::from(question).answer(run).text)
 }
 
 /// The engine's sentence for what a server has last done with a message.
 fn last_receipt(server: ServerId) -> Box<dyn Fn(&Run) -> String> {
     Box::new(move |run| {
         let decided = run.events().iter().rev().find(|it| it.server == Some(server) && !it.guards.is_empty());
-        let told = decided.map(|event| sentence(event, Scene::of(run)).text);
+        let told = decided.map(|event| sentence(event, TraceContext::of(run)).text);
         told.map(|text| format!("{text}{}", say!("full-stop"))).unwrap_or_default()
     })
 }
 
 /// An answer that is right if a goal holds afterwards.
-fn right_if(text: Said, goal: String) -> String {
+fn right_if(text: LocalizedText, goal: String) -> String {
     format!("- {text} :: {goal}\n")
 }
 
 /// The answers yes and no.
 fn yes_or_no(yes: bool) -> Vec<String> {
-    let line = |text: Said, right: bool| format!("- [{}] {text}\n", if right { 'x' } else { ' ' });
+    let line = |text: LocalizedText, right: bool| format!("- [{}] {text}\n", if right { 'x' } else { ' ' });
     vec![line(say!("quiz-yes"), yes), line(say!("quiz-no"), !yes)]
 }
 
 /// Makes a question about a run, if it has one. The seed stays even or odd while states are tried, so that yes and no are
 /// equally frequent.
-type Kind = fn(&Run, u64) -> Option<Question>;
+type QuestionGenerator = fn(&Run, u64) -> Option<QuestionDraft>;
 /// The question generators, from easiest (one server's decision) to hardest (the cluster's future).
-const KINDS: [Kind; 6] = [vote, append, next, exists, winners, safe];
+const KINDS: [QuestionGenerator; 6] = [
+    vote_question,
+    append_question,
+    next_request_question,
+    possible_log_question,
+    winners_question,
+    entry_safety_question,
+];
 /// Each level mixes this number of neighbouring kinds.
 const MIXED: usize = 3;
 /// The most difficult level.
@@ -92,32 +99,36 @@ pub const LEVEL_MAX: u32 = (KINDS.len() - MIXED) as u32;
 /// Generates a question at a level from 0 to [`LEVEL_MAX`]. Consecutive seeds give different kinds. `None` if
 /// no suitable state was found.
 #[must_use]
-pub fn question(seed: u64, level: u32) -> Option<Quiz> {
+pub fn question(seed: u64, level: u32) -> Option<GeneratedQuiz> {
     let kind = KINDS[level.min(LEVEL_MAX) as usize + (seed % MIXED as u64) as usize];
     (0..TRIES).find_map(|n| {
-        let state = state(seed.wrapping_mul(TRIES).wrapping_add(n), SERVERS)?;
-        let mut run = Run::from_start(&Setup::new(SERVERS, 1), Start::State(state.clone())).ok()?;
+        let state = random_state(seed.wrapping_mul(TRIES).wrapping_add(n), SERVERS)?;
+        let mut run = Run::from_start(&Setup::new(SERVERS, 1), StartState::State(state.clone())).ok()?;
         act(&mut run, Action::Manual { on: true }).ok()?;
 
         let question = kind(&run, seed / MIXED as u64 + 2 * n)?;
-        let mut lesson = parse(&question.written(&state)).ok()?;
+        let mut lesson = parse(&question.to_markdown(&state)).ok()?;
         let from = run.world().events();
-        lesson.steps[0].happen(&mut run).ok()?;
+        lesson.steps[0].play_predicted_event(&mut run).ok()?;
         let case = Some((question.case)(&run)).filter(|case| !case.is_empty());
-        lesson.steps[0].question.as_mut()?.because.splice(..0, case.map(|case| Span::Plain(case + " ")));
+        lesson.steps[0]
+            .question
+            .as_mut()?
+            .because
+            .splice(..0, case.map(|case| InlineSpan::Plain(case + " ")));
 
         if question.then.is_empty() {
-            return Some(Quiz { lesson, evidence: question.evidence });
+            return Some(GeneratedQuiz { lesson, evidence: question.evidence });
         }
         // The predicted event settles every answer.
-        let event = Evidence { title: say!("quiz-event"), run: run.recording(), from };
-        Some(Quiz { lesson, evidence: vec![Some(event); question.choices.len()] })
+        let event = EvidenceRun { title: say!("quiz-event"), run: run.recording(), from };
+        Some(GeneratedQuiz { lesson, evidence: vec![Some(event); question.choices.len()] })
     })
 }
 
 /// Returns the final state of a run with random faults, if its logs are short and differ in length.
-pub(super) fn state(seed: u64, servers: u8) -> Option<String> {
-    let (setup, actions) = Plan::Figure2.draw(seed, servers, RUN_US, Rules::ALL_ON, |_| {});
+pub(super) fn random_state(seed: u64, servers: u8) -> Option<String> {
+    let (setup, actions) = FaultPlan::Figure2.sample(seed, servers, RUN_US, Rules::ALL_ON, |_| {});
     let mut run = Run::new(&setup).ok()?;
     run.keep_events(0);
     for (at_us, action) in actions {
@@ -134,8 +145,8 @@ pub(super) fn state(seed: u64, servers: u8) -> Option<String> {
     (readable && differ).then(|| run.shorthand())
 }
 
-impl Question {
-    fn written(&self, state: &str) -> String {
+impl QuestionDraft {
+    fn to_markdown(&self, state: &str) -> String {
         let choices = self.choices.concat();
         let then =
             if self.then.is_empty() { String::new() } else { format!("```then\n{}\n```\n", self.then) };
@@ -147,7 +158,7 @@ impl Question {
     }
 }
 
-fn up(run: &Run) -> Vec<&Server> {
+fn running_servers(run: &Run) -> Vec<&Server> {
     run.world().servers().iter().filter(|server| server.up).collect()
 }
 
@@ -157,8 +168,8 @@ fn id(server: &Server) -> ServerId {
 
 /// Questions use followers, since a candidate's pending vote requests would arrive before the message in
 /// question.
-fn follows(server: &Server) -> bool {
-    server.brief().role == RoleName::Follower
+fn is_follower(server: &Server) -> bool {
+    server.summary().role == RoleName::Follower
 }
 
 /// The item that a seed chooses.
@@ -169,8 +180,8 @@ fn pick<T>(items: impl Iterator<Item = T>, seed: u64) -> Option<T> {
 }
 
 /// Plays a server's best possible election: in a new term, with a reply from every running server.
-fn election(mut run: Run, from: u64, server: ServerId) -> Option<Evidence> {
-    let newest = up(&run).iter().map(|other| other.node.term()).max()?;
+fn election(mut run: Run, from: u64, server: ServerId) -> Option<EvidenceRun> {
+    let newest = running_servers(&run).iter().map(|other| other.node.term()).max()?;
     if run.world().server(server)?.node.is_leader() {
         act(&mut run, Action::StepDown { server }).ok()?;
     }
@@ -180,17 +191,18 @@ fn election(mut run: Run, from: u64, server: ServerId) -> Option<Evidence> {
         act(&mut run, Action::Fire { server, timer: Timer::Election }).ok()?;
     }
 
-    let voters: Vec<ServerId> = up(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
+    let voters: Vec<ServerId> =
+        running_servers(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
     for voter in voters {
-        Move::Exchange(Endpoint::Server(server), Endpoint::Server(voter)).perform(&mut run).ok()?;
+        ScriptCommand::Exchange(Endpoint::Server(server), Endpoint::Server(voter)).perform(&mut run).ok()?;
     }
     let wins = run.world().server(server)?.node.is_leader();
-    Some(Evidence { title: say!("quiz-election", server, wins), run: run.recording(), from })
+    Some(EvidenceRun { title: say!("quiz-election", server, wins), run: run.recording(), from })
 }
 
 /// Which servers could win an election?
-fn winners(run: &Run, _: u64) -> Option<Question> {
-    let up = up(run);
+fn winners_question(run: &Run, _: u64) -> Option<QuestionDraft> {
+    let up = running_servers(run);
     let of = |is: &dyn Fn(&Server) -> bool| -> Vec<ServerId> {
         up.iter().filter(|server| is(server)).map(|server| id(server)).collect()
     };
@@ -227,22 +239,22 @@ fn winners(run: &Run, _: u64) -> Option<Question> {
         election(run.clone(), run.world().events(), misjudged)
     };
 
-    (sets.len() >= 3).then(|| Question {
+    (sets.len() >= 3).then(|| QuestionDraft {
         ask: say!("quiz-winners"),
         choices: sets.iter().map(|set| right_if(named(set), condition(set))).collect(),
         then: String::new(),
-        case: answer_to(questions::Question::Elections),
+        case: answer_to(questions::RunQuestion::Elections),
         because: say!("quiz-winners-why"),
         evidence: sets.iter().map(refutation).collect(),
     })
 }
 
 /// Would this server vote for that one, and if not, why not?
-fn vote(run: &Run, seed: u64) -> Option<Question> {
-    let candidate = id(pick(up(run).into_iter().filter(|server| follows(server)), seed)?);
-    let voter = pick(up(run).into_iter().map(id).filter(|voter| *voter != candidate), seed / 5)?;
+fn vote_question(run: &Run, seed: u64) -> Option<QuestionDraft> {
+    let candidate = id(pick(running_servers(run).into_iter().filter(|server| is_follower(server)), seed)?);
+    let voter = pick(running_servers(run).into_iter().map(id).filter(|voter| *voter != candidate), seed / 5)?;
     let (same, vote) = (format!("term({voter}) = term({candidate})"), format!("vote({voter})"));
-    Some(Question {
+    Some(QuestionDraft {
         ask: say!("quiz-vote", voter, candidate),
         choices: vec![
             right_if(say!("quiz-yes"), format!("{same} and {vote} = {candidate}")),
@@ -251,7 +263,7 @@ fn vote(run: &Run, seed: u64) -> Option<Question> {
             right_if(say!("quiz-vote-log"), format!("{same} and {vote} = none")),
         ],
         then: format!("timeout {candidate}\ndeliver {candidate} {voter}"),
-        case: answer_to(questions::Question::Vote { voter, candidate }),
+        case: answer_to(questions::RunQuestion::Vote { voter, candidate }),
         because: say!("quiz-vote-why"),
         evidence: Vec::new(),
     })
@@ -260,15 +272,18 @@ fn vote(run: &Run, seed: u64) -> Option<Question> {
 /// A leader with at least two entries, and a follower.
 fn pair(run: &Run, seed: u64) -> Option<(&Server, &Server)> {
     let leads = |server: &&Server| server.node.is_leader() && server.node.log().last_index().0 > 1;
-    up(run).into_iter().find(leads).zip(pick(up(run).into_iter().filter(|server| follows(server)), seed))
+    running_servers(run)
+        .into_iter()
+        .find(leads)
+        .zip(pick(running_servers(run).into_iter().filter(|server| is_follower(server)), seed))
 }
 
 /// Does this follower accept what the leader sends first?
-fn append(run: &Run, seed: u64) -> Option<Question> {
+fn append_question(run: &Run, seed: u64) -> Option<QuestionDraft> {
     let (leader, follower) = pair(run, seed)?;
-    let next = Arg::from(leader.node.log().last_index().next().0);
+    let next = TextArgument::from(leader.node.log().last_index().next().0);
     let (leader, follower) = (id(leader), id(follower));
-    Some(Question {
+    Some(QuestionDraft {
         ask: say!("quiz-append", leader, follower, next),
         choices: vec![
             right_if(say!("quiz-append-yes"), format!("match({leader}, {follower}) > 0")),
@@ -286,7 +301,7 @@ fn append(run: &Run, seed: u64) -> Option<Question> {
 }
 
 /// What does the leader send after some round trips with a follower whose log differs?
-fn next(run: &Run, seed: u64) -> Option<Question> {
+fn next_request_question(run: &Run, seed: u64) -> Option<QuestionDraft> {
     let (leader, follower) = pair(run, seed).filter(|(one, other)| one.node.term() >= other.node.term())?;
     let (own, other) = (leader.node.log(), follower.node.log());
     let last = own.last_index().0;
@@ -300,7 +315,7 @@ fn next(run: &Run, seed: u64) -> Option<Question> {
         let text = say!("quiz-next-entries", count = last + 1 - first, first, last);
         right_if(text, format!("next({leader}, {follower}) = {first}"))
     };
-    Some(Question {
+    Some(QuestionDraft {
         ask: say!("quiz-next", leader, follower, trips, next = last + 1),
         choices: (1..=last + 1).filter(|first| plausible.contains(first)).map(choice).collect(),
         then: vec![format!("exchange {leader} {follower}"); trips as usize].join("\n"),
@@ -312,20 +327,25 @@ fn next(run: &Run, seed: u64) -> Option<Question> {
 
 /// Returns why a state is possible, with a run that reaches it, or why it is impossible. `None` if no proof
 /// is found.
-fn proof(states: &[notation::Shorthand], possible: bool) -> Option<(Said, Option<Evidence>)> {
+fn proof(
+    states: &[notation::ServerShorthand],
+    possible: bool,
+) -> Option<(LocalizedText, Option<EvidenceRun>)> {
     if !possible {
         // Only reasons that a look at the logs can find.
         let objection = notation::objections(states).into_iter().find(|it| it.section == "§5.3")?;
         return Some((say!("error-objection", why = objection.why, section = objection.section), None));
     }
-    let (way, start) = (explore::way(states)?, explore::fresh(SERVERS, Rules::ALL_ON).ok()?);
+    let (way, start) =
+        (explore::construct_run(states)?, explore::new_manual_run(SERVERS, Rules::ALL_ON).ok()?);
     let from = start.world().events();
-    let run = explore::arrive(start, states, Grain::Gesture, &way, |_, _| {}).ok()?.recording();
-    Some((say!("quiz-exists-why"), Some(Evidence { title: say!("quiz-exists-run"), run, from })))
+    let run =
+        explore::replay_to_state(start, states, Granularity::Gesture, &way, |_, _| {}).ok()?.recording();
+    Some((say!("quiz-exists-why"), Some(EvidenceRun { title: say!("quiz-exists-run"), run, from })))
 }
 
 /// Could this follower have another log beside the leader's?
-fn exists(run: &Run, seed: u64) -> Option<Question> {
+fn possible_log_question(run: &Run, seed: u64) -> Option<QuestionDraft> {
     let (possible, seed) = (seed.is_multiple_of(2), seed / 2);
     let (leader, follower) = pair(run, seed).filter(|(leader, _)| leader.node.term().0 > 1)?;
     let given = notation::of_world(run.world());
@@ -343,7 +363,7 @@ fn exists(run: &Run, seed: u64) -> Option<Question> {
 
     let log = entries.iter().map(Term::to_string).collect::<Vec<_>>().join(" ");
     let ask = say!("quiz-exists", follower = id(follower), log);
-    Some(Question {
+    Some(QuestionDraft {
         ask,
         choices: yes_or_no(possible),
         then: String::new(),
@@ -355,9 +375,9 @@ fn exists(run: &Run, seed: u64) -> Option<Question> {
 }
 
 /// Can this entry still be lost?
-fn safe(run: &Run, seed: u64) -> Option<Question> {
+fn entry_safety_question(run: &Run, seed: u64) -> Option<QuestionDraft> {
     let (lost, seed) = (seed.is_multiple_of(2), seed / 2);
-    let holder = pick(up(run).into_iter(), seed)?;
+    let holder = pick(running_servers(run).into_iter(), seed)?;
     let (server, log, from) = (id(holder), holder.node.log(), run.world().events());
     let first = if lost { run.checker().committed().0 + 1 } else { 1 };
     let index = Index(pick(first..=log.last_index().0, seed / 5)?);
@@ -365,8 +385,9 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
     let lacking = || run.world().servers().iter().filter(lacks);
 
     let evidence = if lost {
-        let asked = Asked::from(questions::Question::Safe(Slot { index, log: Some(server) }));
-        Evidence { title: say!("quiz-safe-run", index), run: asked.answer(run).run?.recording, from }
+        let asked =
+            QuestionAtEvent::from(questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) }));
+        EvidenceRun { title: say!("quiz-safe-run", index), run: asked.answer(run).run?.recording, from }
     } else {
         let mut all_up = run.clone();
         let mut down = run.world().servers().iter().filter(|other| !other.up).map(id);
@@ -383,11 +404,11 @@ fn safe(run: &Run, seed: u64) -> Option<Question> {
         election(all_up, from, id(rival))?
     };
 
-    Some(Question {
+    Some(QuestionDraft {
         ask: say!("quiz-safe", server, index),
         choices: yes_or_no(lost),
         then: String::new(),
-        case: answer_to(questions::Question::Safe(Slot { index, log: Some(server) })),
+        case: answer_to(questions::RunQuestion::Safe(LogEntryRef { index, log: Some(server) })),
         because: say!("quiz-safe-why", lost),
         evidence: vec![Some(evidence); 2],
     })
@@ -399,9 +420,9 @@ mod tests {
 
     #[test]
     fn without_a_majority_one_answer_is_that_no_server_can_win() {
-        let state = Start::State("S1:F1 11 / S2:F1 1 / S3:x1 1 / S4:x1 1 / S5:x1 1".into());
+        let state = StartState::State("S1:F1 11 / S2:F1 1 / S3:x1 1 / S4:x1 1 / S5:x1 1".into());
         let run = Run::from_start(&Setup::new(SERVERS, 1), state).unwrap();
-        let choices = winners(&run, 0).unwrap().choices;
+        let choices = winners_question(&run, 0).unwrap().choices;
         assert!(choices[0].starts_with("- None :: not canWin(S1) and not canWin(S2)"), "{choices:?}");
     }
 }

@@ -1,16 +1,16 @@
 //! The command language of lessons: console commands, plus commands for messages and time.
 
-use super::Flaw;
-use crate::check::goal::{Goal, Lookout};
-use crate::console::{self, Command, Line, Shell};
-use crate::i18n::{Said, all, say};
+use super::LessonError;
+use crate::check::goal::{Goal, GoalMonitor};
+use crate::console::{self, ConsoleCommand, ConsoleOutput, ConsoleShell};
+use crate::i18n::{LocalizedText, all, say};
 use crate::kv::Op;
 use crate::raft::{ServerId, Timer};
 use crate::sim::{Action, Endpoint, PacketName};
 use crate::timeline::Run;
 
 /// The longest that a goal is waited for, in microseconds.
-const PATIENCE_US: u64 = 60_000_000;
+const WAIT_US_MAX: u64 = 60_000_000;
 /// The most events that one command waits for.
 const EVENTS_MAX: u64 = 200_000;
 /// The most events of a lesson's run. A lesson may come from anywhere, and has to open at once.
@@ -18,16 +18,16 @@ const RUN_EVENTS_MAX: u64 = 100_000;
 
 /// A block of commands in a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Script {
+pub struct LessonScript {
     /// The commands, each with its line number.
-    pub moves: Vec<(usize, Move)>,
+    pub moves: Vec<(usize, ScriptCommand)>,
     /// The line at which the block begins.
     pub line: usize,
 }
 
 /// One command.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Move {
+pub enum ScriptCommand {
     /// A command of the console.
     Typed(String),
     /// `manual`, `manual off`: enters or leaves manual mode, in which no time passes.
@@ -41,7 +41,7 @@ pub enum Move {
     /// `heartbeat S1`: the leader's heartbeat timer fires.
     Heartbeat(ServerId),
     /// `deliver S1 S2`, `drop`, `hold`, `release`: acts on the first message in flight between the two.
-    Message(Hand, Endpoint, Endpoint),
+    Message(MessageAction, Endpoint, Endpoint),
     /// `exchange S1 S2`: the first message arrives, and then the first one back.
     Exchange(Endpoint, Endpoint),
     /// `propose S1 x=5`: a write for a leader, from a client that waits for no answer.
@@ -54,7 +54,7 @@ pub enum Move {
 
 /// An action on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hand {
+pub enum MessageAction {
     /// Delivers the message now.
     Deliver,
     /// Drops the message.
@@ -65,67 +65,72 @@ pub enum Hand {
     Release,
 }
 
-impl Hand {
+impl MessageAction {
     fn action(self, message: PacketName) -> Action {
         match self {
-            Hand::Deliver => Action::Deliver { message },
-            Hand::Drop => Action::Drop { message },
-            Hand::Hold => Action::Hold { message },
-            Hand::Release => Action::Release { message },
+            MessageAction::Deliver => Action::Deliver { message },
+            MessageAction::Drop => Action::Drop { message },
+            MessageAction::Hold => Action::Hold { message },
+            MessageAction::Release => Action::Release { message },
         }
     }
 }
 
-impl Move {
+impl ScriptCommand {
     /// Parses a command.
     ///
     /// # Errors
     /// What is wrong, and the correct syntax.
-    pub(super) fn read(line: &str) -> Result<Move, Said> {
+    pub(super) fn read(line: &str) -> Result<ScriptCommand, LocalizedText> {
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let rest = rest.trim();
         if line.starts_with('{') {
-            let action = serde_json::from_str(line).map(|action| Move::Saved(Box::new(action)));
+            let action = serde_json::from_str(line).map(|action| ScriptCommand::Saved(Box::new(action)));
             return action.map_err(|why| say!("lesson-no-action", why = why.to_string()));
         }
 
         match word {
-            "manual" if rest.is_empty() || rest == "on" => Ok(Move::Manual(true)),
-            "manual" if rest == "off" => Ok(Move::Manual(false)),
+            "manual" if rest.is_empty() || rest == "on" => Ok(ScriptCommand::Manual(true)),
+            "manual" if rest == "off" => Ok(ScriptCommand::Manual(false)),
             "wait" if rest.ends_with(" events") => match rest.trim_end_matches(" events").parse::<u64>() {
-                Ok(events) if events <= EVENTS_MAX => Ok(Move::Events(events)),
+                Ok(events) if events <= EVENTS_MAX => Ok(ScriptCommand::Events(events)),
                 Ok(_) => Err(say!("lesson-wait-too-long", most = EVENTS_MAX)),
                 Err(_) => Err(say!("lesson-move-usage", usage = "wait 3 events")),
             },
-            "wait" => console::time(rest)
-                .filter(|us| *us <= PATIENCE_US)
-                .map(Move::Wait)
+            "wait" => console::parse_time(rest)
+                .filter(|us| *us <= WAIT_US_MAX)
+                .map(ScriptCommand::Wait)
                 .ok_or_else(|| say!("lesson-no-time", found = rest)),
-            "until" => {
-                rest.parse().map(Move::Until).map_err(|why: crate::check::goal::GoalError| goal_flaw(&why))
-            }
+            "until" => rest
+                .parse()
+                .map(ScriptCommand::Until)
+                .map_err(|why: crate::check::goal::GoalParseError| goal_error(&why)),
             "heartbeat" => rest
                 .parse()
-                .map(Move::Heartbeat)
+                .map(ScriptCommand::Heartbeat)
                 .map_err(|_| say!("lesson-move-usage", usage = "heartbeat S1")),
-            "deliver" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Deliver, from, to)),
-            "drop" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Drop, from, to)),
-            "hold" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Hold, from, to)),
-            "release" => ends(word, rest).map(|(from, to)| Move::Message(Hand::Release, from, to)),
-            "exchange" => ends(word, rest).map(|(from, to)| Move::Exchange(from, to)),
+            "deliver" => parse_endpoints(word, rest)
+                .map(|(from, to)| ScriptCommand::Message(MessageAction::Deliver, from, to)),
+            "drop" => parse_endpoints(word, rest)
+                .map(|(from, to)| ScriptCommand::Message(MessageAction::Drop, from, to)),
+            "hold" => parse_endpoints(word, rest)
+                .map(|(from, to)| ScriptCommand::Message(MessageAction::Hold, from, to)),
+            "release" => parse_endpoints(word, rest)
+                .map(|(from, to)| ScriptCommand::Message(MessageAction::Release, from, to)),
+            "exchange" => parse_endpoints(word, rest).map(|(from, to)| ScriptCommand::Exchange(from, to)),
             "at" => match rest.split_once(' ').map(|(server, line)| (server.parse(), line)) {
-                Some((Ok(server), line)) if matches!(console::parse(line)?, Command::Ask(..)) => {
-                    Ok(Move::At(server, line.into()))
+                Some((Ok(server), line)) if matches!(console::parse(line)?, ConsoleCommand::Ask(..)) => {
+                    Ok(ScriptCommand::At(server, line.into()))
                 }
                 _ => Err(say!("lesson-move-usage", usage = "at S1 put x 5")),
             },
             "propose" => propose(rest).ok_or_else(|| say!("lesson-move-usage", usage = "propose S1 x=5")),
             _ => match console::parse(line)? {
-                Command::Nothing | Command::Clear | Command::Open(_) => {
+                ConsoleCommand::Nothing | ConsoleCommand::Clear | ConsoleCommand::Open(_) => {
                     Err(say!("lesson-no-move", found = line))
                 }
-                _ => Ok(Move::Typed(line.into())),
+                _ => Ok(ScriptCommand::Typed(line.into())),
             },
         }
     }
@@ -133,92 +138,99 @@ impl Move {
     /// Returns the command's first word.
     pub(super) fn word(&self) -> &str {
         match self {
-            Move::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
-            Move::Manual(_) => "manual",
-            Move::Wait(_) | Move::Events(_) => "wait",
-            Move::Until(_) => "until",
-            Move::Heartbeat(_) => "heartbeat",
-            Move::Message(Hand::Deliver, ..) => "deliver",
-            Move::Message(Hand::Drop, ..) => "drop",
-            Move::Message(Hand::Hold, ..) => "hold",
-            Move::Message(Hand::Release, ..) => "release",
-            Move::Exchange(..) => "exchange",
-            Move::Propose(..) => "propose",
-            Move::At(..) => "at",
-            Move::Saved(_) => "{",
+            ScriptCommand::Typed(line) => line.split_whitespace().next().unwrap_or_default(),
+            ScriptCommand::Manual(_) => "manual",
+            ScriptCommand::Wait(_) | ScriptCommand::Events(_) => "wait",
+            ScriptCommand::Until(_) => "until",
+            ScriptCommand::Heartbeat(_) => "heartbeat",
+            ScriptCommand::Message(MessageAction::Deliver, ..) => "deliver",
+            ScriptCommand::Message(MessageAction::Drop, ..) => "drop",
+            ScriptCommand::Message(MessageAction::Hold, ..) => "hold",
+            ScriptCommand::Message(MessageAction::Release, ..) => "release",
+            ScriptCommand::Exchange(..) => "exchange",
+            ScriptCommand::Propose(..) => "propose",
+            ScriptCommand::At(..) => "at",
+            ScriptCommand::Saved(_) => "{",
         }
     }
 
     /// Executes the command.
-    pub(super) fn perform(&self, run: &mut Run) -> Result<(), Said> {
+    pub(super) fn perform(&self, run: &mut Run) -> Result<(), LocalizedText> {
         match self {
-            Move::Typed(line) => {
-                let trouble = |line: Line| if let Line::Error(why) = line { Some(why) } else { None };
-                match Shell::new().execute(line, run).into_iter().find_map(trouble) {
+            ScriptCommand::Typed(line) => {
+                let trouble =
+                    |line: ConsoleOutput| if let ConsoleOutput::Error(why) = line { Some(why) } else { None };
+                match ConsoleShell::new().execute(line, run).into_iter().find_map(trouble) {
                     Some(why) => Err(say!("lesson-refused", command = line.as_str(), why)),
                     None => Ok(()),
                 }
             }
-            Move::Manual(on) => act(run, Action::Manual { on: *on }),
-            Move::Wait(us) => pass(run, run.world().now_us() + us),
-            Move::Events(events) => {
+            ScriptCommand::Manual(on) => act(run, Action::Manual { on: *on }),
+            ScriptCommand::Wait(us) => advance_to(run, run.world().now_us() + us),
+            ScriptCommand::Events(events) => {
                 (0..*events).all(|_| run.step().is_some());
                 Ok(())
             }
-            Move::Until(goal) => wait_for(run, goal),
-            Move::Propose(server, op) => act(run, Action::Propose { server: *server, op: op.clone() }),
-            Move::At(server, line) => match console::parse(line)? {
-                Command::Ask(op, _, mode) => {
+            ScriptCommand::Until(goal) => wait_for(run, goal),
+            ScriptCommand::Propose(server, op) => {
+                act(run, Action::Propose { server: *server, op: op.clone() })
+            }
+            ScriptCommand::At(server, line) => match console::parse(line)? {
+                ConsoleCommand::Ask(op, _, mode) => {
                     act(run, Action::Submit { op, to: Some(*server), mode, client: None })
                 }
                 _ => Ok(()),
             },
-            Move::Saved(action) => act(run, (**action).clone()),
-            Move::Heartbeat(server) => act(run, Action::Fire { server: *server, timer: Timer::Heartbeat }),
-            Move::Message(hand, from, to) => {
-                first(run, *from, *to, *hand == Hand::Release).and_then(|name| act(run, hand.action(name)))
+            ScriptCommand::Saved(action) => act(run, (**action).clone()),
+            ScriptCommand::Heartbeat(server) => {
+                act(run, Action::Fire { server: *server, timer: Timer::Heartbeat })
             }
-            Move::Exchange(from, to) => {
+            ScriptCommand::Message(hand, from, to) => {
+                first_in_flight(run, *from, *to, *hand == MessageAction::Release)
+                    .and_then(|name| act(run, hand.action(name)))
+            }
+            ScriptCommand::Exchange(from, to) => {
                 [(*from, *to), (*to, *from)].into_iter().try_for_each(|(from, to)| {
-                    first(run, from, to, false).and_then(|message| act(run, Action::Deliver { message }))
+                    first_in_flight(run, from, to, false)
+                        .and_then(|message| act(run, Action::Deliver { message }))
                 })
             }
         }
     }
 }
 
-impl Script {
+impl LessonScript {
     /// Parses one command per line.
     ///
     /// # Errors
     /// The first invalid line.
-    pub fn read(lines: &[String]) -> Result<Script, Flaw> {
-        let read = |(line, text): (usize, &String)| match Move::read(text) {
+    pub fn read(lines: &[String]) -> Result<LessonScript, LessonError> {
+        let read = |(line, text): (usize, &String)| match ScriptCommand::read(text) {
             Ok(one) => Ok((line, one)),
-            Err(what) => Err(Flaw { line, what }),
+            Err(what) => Err(LessonError { line, what }),
         };
-        Ok(Script { line: 1, moves: (1..).zip(lines).map(read).collect::<Result<_, Flaw>>()? })
+        Ok(LessonScript { line: 1, moves: (1..).zip(lines).map(read).collect::<Result<_, LessonError>>()? })
     }
 
     /// Executes all commands.
     ///
     /// # Errors
     /// The first command that fails.
-    pub fn perform(&self, run: &mut Run) -> Result<(), Flaw> {
+    pub fn perform(&self, run: &mut Run) -> Result<(), LessonError> {
         self.moves.iter().try_for_each(|(line, one)| {
             let done = one.perform(run).and_then(|()| is_bounded(run));
-            done.map_err(|what| Flaw { line: *line, what })
+            done.map_err(|what| LessonError { line: *line, what })
         })
     }
 }
 
 /// Returns the lesson's error message for an invalid condition.
-pub(super) fn goal_flaw(why: &crate::check::goal::GoalError) -> Said {
+pub(super) fn goal_error(why: &crate::check::goal::GoalParseError) -> LocalizedText {
     say!("lesson-goal", why = why.to_string())
 }
 
 /// Parses a command's sender and receiver.
-fn ends(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), Said> {
+fn parse_endpoints(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), LocalizedText> {
     let mut words = rest.split_whitespace().map(str::parse::<Endpoint>);
     match (words.next(), words.next(), words.next()) {
         (Some(Ok(from)), Some(Ok(to)), None) => Ok((from, to)),
@@ -226,19 +238,19 @@ fn ends(word: &str, rest: &str) -> Result<(Endpoint, Endpoint), Said> {
     }
 }
 
-fn propose(rest: &str) -> Option<Move> {
+fn propose(rest: &str) -> Option<ScriptCommand> {
     let (server, write) = rest.split_once(' ')?;
     let (key, value) = write.trim().split_once('=')?;
-    Some(Move::Propose(server.parse().ok()?, Op::Put { key: key.into(), value: value.into() }))
+    Some(ScriptCommand::Propose(server.parse().ok()?, Op::Put { key: key.into(), value: value.into() }))
 }
 
-fn is_bounded(run: &Run) -> Result<(), Said> {
+fn is_bounded(run: &Run) -> Result<(), LocalizedText> {
     let most = RUN_EVENTS_MAX;
     if run.world().events() > most { Err(say!("lesson-too-much", most)) } else { Ok(()) }
 }
 
 /// Advances the run to `until_us`, within the limit on events.
-fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
+fn advance_to(run: &mut Run, until_us: u64) -> Result<(), LocalizedText> {
     while run.next_us().is_some_and(|next_us| next_us <= until_us) {
         is_bounded(run)?;
         run.step();
@@ -248,7 +260,7 @@ fn pass(run: &mut Run, until_us: u64) -> Result<(), Said> {
 }
 
 /// Applies an action. In manual mode, disk writes complete at once, as on the page.
-pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
+pub(super) fn act(run: &mut Run, action: Action) -> Result<(), LocalizedText> {
     let done = run.act(action);
     if run.world().is_manual() {
         run.run_until(run.world().now_us());
@@ -258,7 +270,7 @@ pub(super) fn act(run: &mut Run, action: Action) -> Result<(), Said> {
 
 /// Returns the oldest message in flight from `from` to `to`. Prefers held messages if `held` is set, and the
 /// others if not.
-fn first(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, Said> {
+fn first_in_flight(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketName, LocalizedText> {
     let network = run.world().network();
     let between = network.between(from, to);
     let first = between.map(|packet| (packet.held != held, packet.name)).min();
@@ -268,10 +280,10 @@ fn first(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Result<PacketNa
     })
 }
 
-fn wait_for(run: &mut Run, goal: &Goal) -> Result<(), Said> {
-    let mut lookout = Lookout::new(goal.clone());
-    let (until_us, events) = (run.world().now_us() + PATIENCE_US, run.world().events() + EVENTS_MAX);
-    while !lookout.look(&(run.world(), run.checker())) {
+fn wait_for(run: &mut Run, goal: &Goal) -> Result<(), LocalizedText> {
+    let mut lookout = GoalMonitor::new(goal.clone());
+    let (until_us, events) = (run.world().now_us() + WAIT_US_MAX, run.world().events() + EVENTS_MAX);
+    while !lookout.observe(&(run.world(), run.checker())) {
         let next_us = run.next_us().filter(|next_us| *next_us <= until_us);
         if next_us.is_none() || run.world().events() > events {
             return Err(say!("lesson-never", goal = goal.to_string()));

@@ -1,7 +1,7 @@
 //! The conditions under which the goals of a step count, for grades and for the best result in a challenge.
 
-use super::tools::acts_of;
-use super::{Flaw, Lesson, Script, Watch};
+use super::tools::tools_for_action;
+use super::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::check::goal::Goal;
 use crate::raft::Rules;
 use crate::sim::Action;
@@ -10,7 +10,7 @@ use std::mem::{Discriminant, discriminant};
 
 /// The goals of a step, and the conditions on a run that reaches them.
 #[derive(Clone, Debug)]
-pub struct Task {
+pub struct LessonTask {
     goals: Vec<Goal>,
     /// The run when it is the learner's turn, if all steps before went as the lesson shows them.
     begun: Run,
@@ -26,7 +26,7 @@ pub struct Task {
 
 /// Why a run does not count, even if it reaches the goals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Foul {
+pub enum Disqualification {
     /// The run switches rules of Raft, and the lesson's solutions do not.
     Rules,
     /// The run uses a tool that the lesson does not offer.
@@ -38,13 +38,13 @@ impl Lesson {
     ///
     /// # Errors
     /// A command of the lesson that can't be carried out.
-    pub fn task(&self, number: usize) -> Result<Task, Flaw> {
+    pub fn task(&self, number: usize) -> Result<LessonTask, LessonError> {
         let number = number.min(self.steps.len() - 1);
         let step = &self.steps[number];
         let opens = self.steps[..=number].iter().rposition(|step| step.opening.is_some()).unwrap_or(0);
         let given = self.opening(opens)?.recording();
         let mut begun = self.opening(number)?;
-        step.happen(&mut begun)?;
+        step.play_predicted_event(&mut begun)?;
 
         let kinds = |run: &Run| -> Vec<_> {
             run.actions().iter().skip(given.actions.len()).map(|done| discriminant(&done.action)).collect()
@@ -59,7 +59,7 @@ impl Lesson {
         let goals = step.goals.iter().map(|part| part.goal.clone()).collect();
         let tools: Option<Vec<_>> =
             self.steps[opens..=number].iter().map(|step| step.tools.clone()).collect();
-        Ok(Task {
+        Ok(LessonTask {
             goals,
             begun,
             given,
@@ -70,7 +70,7 @@ impl Lesson {
     }
 }
 
-impl Task {
+impl LessonTask {
     /// Whether a run has the setup, the state and the opening commands of the task.
     #[must_use]
     pub fn begins(&self, run: &Recording) -> bool {
@@ -80,49 +80,49 @@ impl Task {
 
     /// The first violation of the task's conditions in a run.
     #[must_use]
-    pub fn foul(&self, run: &Recording) -> Option<Foul> {
+    pub fn disqualification(&self, run: &Recording) -> Option<Disqualification> {
         run.actions.iter().skip(self.given.actions.len()).find_map(|done| self.forbids(&done.action))
     }
 
     /// Why an action is not allowed in this task, if it is not.
     #[must_use]
-    pub fn forbids(&self, action: &Action) -> Option<Foul> {
+    pub fn forbids(&self, action: &Action) -> Option<Disqualification> {
         match action {
             _ if self.shown.contains(&discriminant(action)) => None,
-            Action::SetRules { .. } => Some(Foul::Rules),
+            Action::SetRules { .. } => Some(Disqualification::Rules),
             _ => {
                 let offered =
-                    self.tools.as_ref()?.iter().any(|tool| acts_of(action).contains(&tool.as_str()));
-                (!offered).then_some(Foul::Tools)
+                    self.tools.as_ref()?.iter().any(|tool| tools_for_action(action).contains(&tool.as_str()));
+                (!offered).then_some(Disqualification::Tools)
             }
         }
     }
 
     /// Whether a run of an experiment reaches the goals even with the missing rules on, for example through a disk that lies.
     #[must_use]
-    pub fn misses_the_point(&self, run: &Recording) -> bool {
+    pub fn succeeds_with_rules_on(&self, run: &Recording) -> bool {
         if self.missing == Rules::ALL_ON {
             return false;
         }
         let repaired = |run: &Recording| Run::replay(&run.clone().with_rules_on(self.missing));
         let (Ok(begun), Ok(run)) = (repaired(&self.given), repaired(run)) else { return false };
-        self.gestures(&begun, &run).is_some()
+        self.count_moves(&begun, &run).is_some()
     }
 
     /// Returns the number of moves since `begun`, if the run reaches all goals.
-    fn gestures(&self, begun: &Run, run: &Run) -> Option<u32> {
-        let mut watch = Watch::new(begun, self.goals.clone());
+    fn count_moves(&self, begun: &Run, run: &Run) -> Option<u32> {
+        let mut watch = GoalTracker::new(begun, self.goals.clone());
         watch.follow(run, u64::MAX);
-        watch.reached().iter().all(|reached| *reached).then(|| watch.gestures())
+        watch.reached().iter().all(|reached| *reached).then(|| watch.moves())
     }
 
     pub(super) fn begun(&self) -> &Run {
         &self.begun
     }
 
-    /// The [`score`](Task::score) of a script, played from the beginning of the task.
+    /// The [`score`](LessonTask::score) of a script, played from the beginning of the task.
     #[must_use]
-    pub fn play(&self, script: &Script) -> Option<u32> {
+    pub fn play(&self, script: &LessonScript) -> Option<u32> {
         let mut run = self.begun.clone();
         script.perform(&mut run).ok()?;
         self.score(&run)
@@ -132,7 +132,8 @@ impl Task {
     /// conditions.
     #[must_use]
     pub fn score(&self, run: &Run) -> Option<u32> {
-        let (gestures, run) = (self.gestures(&self.begun, run)?, run.recording());
-        (self.begins(&run) && self.foul(&run).is_none() && !self.misses_the_point(&run)).then_some(gestures)
+        let (gestures, run) = (self.count_moves(&self.begun, run)?, run.recording());
+        (self.begins(&run) && self.disqualification(&run).is_none() && !self.succeeds_with_rules_on(&run))
+            .then_some(gestures)
     }
 }

@@ -1,18 +1,18 @@
 //! Converts a recorded run into the commands of a lesson.
 
-use super::script::Move;
-use crate::console::{amount, changed_options};
+use super::script::ScriptCommand;
+use crate::console::{changed_options, format_time};
 use crate::kv::Op;
-use crate::raft::{Change, ServerSet, Timer};
-use crate::sim::{Action, Content, Endpoint, PacketName, Setup};
-use crate::timeline::{Recording, Run, Script, Stamp, Start};
+use crate::raft::{ConfigChange, ServerSet, Timer};
+use crate::sim::{Action, Endpoint, PacketContent, PacketName, Setup};
+use crate::timeline::{Recording, ReplayCursor, Run, RunTimestamp, StartState};
 
 /// The longest that one command waits, in microseconds.
 const WAIT_US_MAX: u64 = 60_000_000;
 
 /// Returns the lines of a `start` block for a setup and an initial state.
 #[must_use]
-pub fn opening(setup: &Setup, start: &Start) -> Vec<String> {
+pub fn opening(setup: &Setup, start: &StartState) -> Vec<String> {
     let cluster = match start.shorthand() {
         None => format!("servers {}", setup.servers),
         Some(text) => {
@@ -31,7 +31,7 @@ pub fn commands(run: &mut Run, recording: &Recording) -> Vec<String> {
     let rest = recording.actions.get(run.actions().len()..).unwrap_or_default();
     let (mut lines, mut asked) = (Vec::new(), None);
     for next in rest {
-        pass(run, next.when, &mut lines);
+        write_wait(run, next.when, &mut lines);
         let asks = request(run, &next.action);
         let Some(line) = command(run, &next.action) else { continue };
         // A request and its reply, one right after the other, are one command.
@@ -44,7 +44,7 @@ pub fn commands(run: &mut Run, recording: &Recording) -> Vec<String> {
         }
         asked = asks;
     }
-    pass(run, recording.end, &mut lines);
+    write_wait(run, recording.end, &mut lines);
     lines
 }
 
@@ -52,13 +52,13 @@ pub fn commands(run: &mut Run, recording: &Recording) -> Vec<String> {
 fn request(run: &Run, action: &Action) -> Option<(Endpoint, Endpoint)> {
     let Action::Deliver { message } = action else { return None };
     let packet = run.world().network().packet(*message)?;
-    let asks = matches!(&packet.content, Content::Raft(message) if message.is_request());
+    let asks = matches!(&packet.content, PacketContent::Raft(message) if message.is_request());
     asks.then_some((message.from, message.to))
 }
 
 /// Advances the run to `until`, and appends the equivalent `wait` commands.
-fn pass(run: &mut Run, until: Stamp, lines: &mut Vec<String>) {
-    let (mut exact, mut script) = (run.clone(), Script::rest(&[], until));
+fn write_wait(run: &mut Run, until: RunTimestamp, lines: &mut Vec<String>) {
+    let (mut exact, mut script) = (run.clone(), ReplayCursor::rest(&[], until));
     while script.step(&mut exact, &mut |_, _| {}) {}
     let events = exact.world().events() - run.world().events();
     let mut us = until.at_us.saturating_sub(run.world().now_us());
@@ -76,10 +76,10 @@ fn pass(run: &mut Run, until: Stamp, lines: &mut Vec<String>) {
     }
 
     while us > WAIT_US_MAX {
-        lines.push(format!("wait {}", amount(WAIT_US_MAX)));
+        lines.push(format!("wait {}", format_time(WAIT_US_MAX)));
         us -= WAIT_US_MAX;
     }
-    lines.push(format!("wait {}", amount(us)));
+    lines.push(format!("wait {}", format_time(us)));
     *run = waited;
 }
 
@@ -91,7 +91,7 @@ fn command(run: &mut Run, action: &Action) -> Option<String> {
     let saved = serde_json::to_string(action).ok();
     for line in readable(action).into_iter().chain(saved) {
         let mut tried = run.clone();
-        let done = Move::read(&line).is_ok_and(|one| one.perform(&mut tried).is_ok());
+        let done = ScriptCommand::read(&line).is_ok_and(|one| one.perform(&mut tried).is_ok());
         if done && is_same(&tried, run.actions().len()) {
             *run = tried;
             return Some(line);
@@ -128,21 +128,21 @@ fn readable(action: &Action) -> Option<String> {
         Action::Heal => "heal".into(),
         Action::Manual { on } => if *on { "manual" } else { "manual off" }.into(),
         Action::Boot { server } => format!("boot {server}"),
-        Action::Change { change: Change::Add(server), at: None } => format!("add {server}"),
-        Action::Change { change: Change::Remove(server), at: None } => format!("remove {server}"),
-        Action::Change { change: Change::Leave, at: None } => "leave".into(),
+        Action::Change { change: ConfigChange::Add(server), at: None } => format!("add {server}"),
+        Action::Change { change: ConfigChange::Remove(server), at: None } => format!("remove {server}"),
+        Action::Change { change: ConfigChange::Leave, at: None } => "leave".into(),
         Action::Transfer { to, at: None } => format!("transfer {to}"),
         Action::Propose { server, op: Op::Put { key, value } } => format!("propose {server} {key}={value}"),
         Action::Submit { op, to, mode: None, client: None } => {
             let at = to.map(|server| format!("at {server} ")).unwrap_or_default();
-            format!("{at}{}", asked(op)?)
+            format!("{at}{}", format_request(op)?)
         }
         _ => return None,
     })
 }
 
 /// Formats a client's request in console syntax.
-fn asked(op: &Op) -> Option<String> {
+fn format_request(op: &Op) -> Option<String> {
     Some(match op {
         Op::Put { key, value } => format!("put {} {}", quoted(key), quoted(value)),
         Op::Get { key } => format!("get {}", quoted(key)),

@@ -1,6 +1,6 @@
 //! The tools that a step can offer, and the script commands and actions that correspond to each.
 
-use crate::raft::Change;
+use crate::raft::ConfigChange;
 use crate::sim::Action;
 
 /// Each tool, by the name of its page command, with the equivalent script commands. A test checks the names
@@ -37,13 +37,13 @@ pub const TOOLS: &[(&str, &[&str])] = &[
 ];
 
 /// Returns the tools that correspond to a script command. Commands such as `wait` need none.
-pub(super) fn acts_for(command: &str) -> impl Iterator<Item = &'static str> {
+pub(super) fn tools_for_command(command: &str) -> impl Iterator<Item = &'static str> {
     TOOLS.iter().filter(move |(_, commands)| commands.contains(&command)).map(|(act, _)| *act)
 }
 
 /// Returns the tools that can produce an action. There are none for settings, and for faults that no step can
 /// offer by name.
-pub(super) fn acts_of(action: &Action) -> &'static [&'static str] {
+pub(super) fn tools_for_action(action: &Action) -> &'static [&'static str] {
     match action {
         Action::Submit { .. } => &["ask", "ask-server"],
         Action::Propose { .. } => &["propose"],
@@ -67,8 +67,8 @@ pub(super) fn acts_of(action: &Action) -> &'static [&'static str] {
         Action::Partition { .. } => &["partition"],
         Action::Heal => &["heal"],
         Action::Manual { .. } => &["manual"],
-        Action::Change { change: Change::Remove(_), .. } => &["remove"],
-        Action::Change { change: Change::Leave, .. } => &["leave-joint"],
+        Action::Change { change: ConfigChange::Remove(_), .. } => &["remove"],
+        Action::Change { change: ConfigChange::Leave, .. } => &["leave-joint"],
         Action::Boot { .. } | Action::Change { .. } => &["add"],
         Action::Transfer { .. } => &["make-leader"],
         _ => &[],

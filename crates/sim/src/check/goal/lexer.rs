@@ -1,17 +1,17 @@
 //! Splits the text of a goal into tokens.
 
-use super::{GOAL_MAX, GoalError};
-use crate::i18n::{Said, say};
+use super::{GOAL_MAX, GoalParseError};
+use crate::i18n::{LocalizedText, say};
 
 /// A token and the column at which it starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Token {
+pub(super) struct GoalToken {
     pub(super) column: usize,
-    pub(super) piece: Piece,
+    pub(super) piece: GoalTokenKind,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Piece {
+pub(super) enum GoalTokenKind {
     /// Letters and digits, beginning with a letter.
     Word(String),
     /// An unsigned integer.
@@ -19,13 +19,13 @@ pub(super) enum Piece {
     /// A log literal whose terms are separated by dots, as terms above 9 require.
     Dotted(String),
     /// An operator or punctuation, in its canonical spelling.
-    Sign(&'static str),
+    Symbol(&'static str),
     /// The end of the text.
     End,
 }
 
 /// Each symbol with its canonical spelling. Two-character symbols come first, so that the longest matches.
-const SIGNS: [(&str, &str); 18] = [
+const SYMBOLS: [(&str, &str); 18] = [
     ("..", ".."),
     ("<=", "<="),
     (">=", ">="),
@@ -46,11 +46,11 @@ const SIGNS: [(&str, &str); 18] = [
     (":", ":"),
 ];
 
-/// Returns the tokens of `text`, ending with [`Piece::End`].
-pub(super) fn tokens(text: &str) -> Result<Vec<Token>, GoalError> {
+/// Returns the tokens of `text`, ending with [`GoalTokenKind::End`].
+pub(super) fn tokenize(text: &str) -> Result<Vec<GoalToken>, GoalParseError> {
     if text.len() > GOAL_MAX {
         let what = say!("goal-too-long", bytes = text.len(), most = GOAL_MAX);
-        return Err(GoalError { column: 1, what });
+        return Err(GoalParseError { column: 1, what });
     }
 
     let mut tokens = Vec::new();
@@ -60,36 +60,36 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, GoalError> {
         column += rest.chars().count() - trimmed.chars().count();
         let Some(first) = trimmed.chars().next() else { break };
 
-        let (piece, bytes) = piece(trimmed, first).map_err(|what| GoalError { column, what })?;
-        tokens.push(Token { column, piece });
+        let (piece, bytes) = scan_token(trimmed, first).map_err(|what| GoalParseError { column, what })?;
+        tokens.push(GoalToken { column, piece });
         let (taken, after) = trimmed.split_at(bytes);
         column += taken.chars().count();
         rest = after;
     }
 
-    tokens.push(Token { column, piece: Piece::End });
+    tokens.push(GoalToken { column, piece: GoalTokenKind::End });
     Ok(tokens)
 }
 
 /// Returns the first token of `text`, and its length in bytes.
-fn piece(text: &str, first: char) -> Result<(Piece, usize), Said> {
+fn scan_token(text: &str, first: char) -> Result<(GoalTokenKind, usize), LocalizedText> {
     if first.is_ascii_digit() {
-        return Ok(digits(text));
+        return Ok(scan_digits(text));
     }
     if first.is_ascii_alphabetic() {
         let is_letter = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
         let length = text.find(|letter| !is_letter(letter)).unwrap_or(text.len());
-        return Ok((Piece::Word(text[..length].into()), length));
+        return Ok((GoalTokenKind::Word(text[..length].into()), length));
     }
 
-    match SIGNS.iter().find(|(sign, _)| text.starts_with(sign)) {
-        Some((sign, meaning)) => Ok((Piece::Sign(meaning), sign.len())),
+    match SYMBOLS.iter().find(|(sign, _)| text.starts_with(sign)) {
+        Some((sign, meaning)) => Ok((GoalTokenKind::Symbol(meaning), sign.len())),
         None => Err(say!("goal-no-sign", sign = first.escape_debug().to_string())),
     }
 }
 
 /// Scans a number or a dotted log literal. Stops before `..`, the range operator.
-fn digits(text: &str) -> (Piece, usize) {
+fn scan_digits(text: &str) -> (GoalTokenKind, usize) {
     let mut length = 0;
     let mut dotted = false;
     loop {
@@ -102,5 +102,5 @@ fn digits(text: &str) -> (Piece, usize) {
     }
 
     let digits = text[..length].into();
-    (if dotted { Piece::Dotted(digits) } else { Piece::Digits(digits) }, length)
+    (if dotted { GoalTokenKind::Dotted(digits) } else { GoalTokenKind::Digits(digits) }, length)
 }

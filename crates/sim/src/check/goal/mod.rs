@@ -5,33 +5,36 @@
 //! term t)`. `docs/goals.md` has the grammar, and a tested example of every function.
 //!
 //! `once(…)` and `lost(…)` refer to earlier states. They need [`Goal::remembers`] bits, which the caller
-//! carries from state to state in a [`Memory`]. The number is known after parsing, so a search knows the size
+//! carries from state to state in a [`GoalMemory`]. The number is known after parsing, so a search knows the size
 //! of its states in advance.
 
-mod atoms;
-mod election;
+mod builtins;
 mod eval;
-mod evidence;
-mod kind;
+mod expr_type;
 mod lexer;
+mod parse_primary;
 mod parser;
-mod partial;
+mod partial_state;
 mod syntax;
-mod words;
+mod three_valued_eval;
+mod trial_election;
 
-use crate::check::{Checker, Property};
-use crate::i18n::{Said, say};
+use crate::check::{Property, PropertyChecker};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, Node, Rules, ServerId, Term};
 use crate::sim::World;
-use kind::Kind;
+use expr_type::GoalExprType;
 use std::fmt;
 use std::str::FromStr;
-use syntax::Expr;
+use syntax::GoalExpr;
 
-pub use election::can_win;
-pub use evidence::{Committed, Evidence, Known};
-pub use partial::Inquiry;
-pub use words::words;
+pub use builtins::words;
+pub use partial_state::{PartialClusterState, PartialCommitInfo, PartialServerState};
+pub use three_valued_eval::PartialGoalMonitor;
+pub use trial_election::can_win;
+
+#[doc(hidden)]
+pub use crate::compat::check_goal::*;
 
 /// The longest goal, in bytes.
 pub const GOAL_MAX: usize = 4000;
@@ -41,13 +44,13 @@ pub const MEMORY_MAX: u32 = 64;
 /// A condition on the state of a cluster and its past.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
-    condition: Expr,
-    facts: Facts,
+    condition: GoalExpr,
+    facts: GoalMetadata,
 }
 
 /// Facts about a goal that the parser collects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Facts {
+struct GoalMetadata {
     /// The highest server ID that the goal mentions.
     highest: Option<ServerId>,
     /// Whether the goal has a memory bit for each server.
@@ -59,27 +62,27 @@ struct Facts {
 /// A goal's memory of earlier states: one bit for each `once(…)` and each assignment of its variables. Bits
 /// are never cleared.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Memory(pub u64);
+pub struct GoalMemory(pub u64);
 
 /// A syntax or type error in a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct GoalError {
+pub struct GoalParseError {
     /// The position of the error, in characters from 1.
     pub column: usize,
     /// The error message, with a suggested fix.
-    pub what: Said,
+    pub what: LocalizedText,
 }
 
-impl fmt::Display for GoalError {
+impl fmt::Display for GoalParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         say!("goal-error", column = self.column, what = self.what.clone()).fmt(f)
     }
 }
 
-impl std::error::Error for GoalError {}
+impl std::error::Error for GoalParseError {}
 
 /// The cluster state on which a goal is evaluated, with its history of leaders, commits and violations.
-pub trait Scene {
+pub trait GoalContext {
     /// Returns the number of servers, which are numbered from S1.
     fn servers(&self) -> u8;
     /// Returns a server's node. For a crashed server, this is the state that it would recover from disk.
@@ -99,21 +102,21 @@ pub trait Scene {
 impl Goal {
     /// Whether the goal holds in this state. First update `memory` for the state with [`Goal::remember`].
     #[must_use]
-    pub fn holds(&self, scene: &impl Scene, memory: Memory) -> bool {
+    pub fn holds(&self, scene: &impl GoalContext, memory: GoalMemory) -> bool {
         eval::holds(&self.condition, scene, memory)
     }
 
     /// Returns `memory` updated with this state. Call it for every state in order, including the first,
     /// before [`Goal::holds`].
     #[must_use]
-    pub fn remember(&self, scene: &impl Scene, memory: Memory) -> Memory {
+    pub fn remember(&self, scene: &impl GoalContext, memory: GoalMemory) -> GoalMemory {
         if self.facts.bits == 0 { memory } else { eval::remember(&self.condition, scene, memory) }
     }
 
     /// Whether the goal can be evaluated exactly in this state. `safe`, `open` and `doomed` can't always be
     /// decided.
     #[must_use]
-    pub fn is_decided(&self, scene: &impl Scene) -> bool {
+    pub fn is_decided(&self, scene: &impl GoalContext) -> bool {
         eval::is_decided(&self.condition, scene)
     }
 
@@ -143,7 +146,7 @@ impl Goal {
     /// # Errors
     /// A message that names the unsupported part.
     pub fn fits_search(&self) -> Result<(), String> {
-        self.condition.beyond_search().map_or(Ok(()), |why| Err(why.into()))
+        self.condition.unsupported_in_search().map_or(Ok(()), |why| Err(why.into()))
     }
 
     /// Checks that the goal is valid for a cluster of this size.
@@ -161,10 +164,10 @@ impl Goal {
 }
 
 impl FromStr for Goal {
-    type Err = GoalError;
+    type Err = GoalParseError;
 
-    fn from_str(text: &str) -> Result<Goal, GoalError> {
-        let (condition, facts) = parser::parse(text, Kind::Truth)?;
+    fn from_str(text: &str) -> Result<Goal, GoalParseError> {
+        let (condition, facts) = parser::parse(text, GoalExprType::Truth)?;
         Ok(Goal { condition, facts })
     }
 }
@@ -177,34 +180,34 @@ impl fmt::Display for Goal {
 
 /// A numeric expression in the goal language, such as `count(s: canWin(s))`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Quantity(Expr);
+pub struct NumericGoalExpr(GoalExpr);
 
-impl Quantity {
+impl NumericGoalExpr {
     /// See [`Goal::is_decided`].
     #[must_use]
-    pub fn is_decided(&self, scene: &impl Scene) -> bool {
+    pub fn is_decided(&self, scene: &impl GoalContext) -> bool {
         eval::is_decided(&self.0, scene)
     }
 
     /// Evaluates the expression in this state. Returns `None` if the result is negative.
     #[must_use]
-    pub fn value(&self, scene: &impl Scene) -> Option<u64> {
+    pub fn value(&self, scene: &impl GoalContext) -> Option<u64> {
         Some(eval::number(&self.0, scene)).filter(|number| *number != u64::MAX)
     }
 }
 
-impl FromStr for Quantity {
-    type Err = GoalError;
+impl FromStr for NumericGoalExpr {
+    type Err = GoalParseError;
 
-    fn from_str(text: &str) -> Result<Quantity, GoalError> {
-        match parser::parse(text, Kind::Number)? {
-            (number, Facts { bits: 0, .. }) => Ok(Quantity(number)),
-            _ => Err(GoalError { column: 1, what: say!("goal-number-of-past") }),
+    fn from_str(text: &str) -> Result<NumericGoalExpr, GoalParseError> {
+        match parser::parse(text, GoalExprType::Number)? {
+            (number, GoalMetadata { bits: 0, .. }) => Ok(NumericGoalExpr(number)),
+            _ => Err(GoalParseError { column: 1, what: say!("goal-number-of-past") }),
         }
     }
 }
 
-impl fmt::Display for Quantity {
+impl fmt::Display for NumericGoalExpr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
@@ -212,27 +215,27 @@ impl fmt::Display for Quantity {
 
 /// Evaluates a goal on the successive states of a run, and keeps the goal's memory.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lookout {
+pub struct GoalMonitor {
     goal: Goal,
-    memory: Memory,
+    memory: GoalMemory,
 }
 
-impl Lookout {
+impl GoalMonitor {
     /// Creates a monitor that has seen no state yet.
     #[must_use]
-    pub fn new(goal: Goal) -> Lookout {
-        Lookout { goal, memory: Memory::default() }
+    pub fn new(goal: Goal) -> GoalMonitor {
+        GoalMonitor { goal, memory: GoalMemory::default() }
     }
 
     /// Observes the next state, and returns whether the goal holds in it.
-    pub fn look(&mut self, scene: &impl Scene) -> bool {
+    pub fn observe(&mut self, scene: &impl GoalContext) -> bool {
         self.memory = self.goal.remember(scene, self.memory);
         self.goal.holds(scene, self.memory)
     }
 }
 
 /// A simulated run: the world supplies the current state, and the checker the history.
-impl Scene for (&World, &Checker) {
+impl GoalContext for (&World, &PropertyChecker) {
     fn servers(&self) -> u8 {
         self.0.servers().len() as u8
     }

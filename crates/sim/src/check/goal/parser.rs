@@ -1,11 +1,11 @@
 //! A recursive-descent parser and type checker for the goal language.
 
-use super::kind::Kind;
-use super::lexer::{Piece, Token, tokens};
-use super::syntax::{Domain, Expr, Relation, Variable};
-use super::words::{CONNECTING, ROLES, SPECIAL, Word};
-use super::{Facts, GoalError};
-use crate::i18n::{Said, say};
+use super::builtins::{GoalBuiltin, KEYWORDS, ROLES, SPECIAL_FORMS};
+use super::expr_type::GoalExprType;
+use super::lexer::{GoalToken, GoalTokenKind, tokenize};
+use super::syntax::{ComparisonOperator, GoalExpr, QuantifiedVariable, VariableDomain};
+use super::{GoalMetadata, GoalParseError};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::MAX_SERVERS;
 use crate::sim::notation;
 
@@ -21,62 +21,71 @@ const COST_MAX: u64 = 100_000;
 /// The cost of `safe`, `open` and `doomed`, which examine all logs.
 const FATE_COST: u64 = 100;
 
-pub(super) type Parsed = Result<Expr, GoalError>;
+pub(super) type GoalParseResult = Result<GoalExpr, GoalParseError>;
 
 /// Parses an expression of type `kind`.
-pub(super) fn parse(text: &str, kind: Kind) -> Result<(Expr, Facts), GoalError> {
-    let mut parser =
-        Parser { tokens: tokens(text)?, at: 0, scope: Vec::new(), depth: 0, facts: Facts::default() };
-    let condition = parser.of_kind(kind, Parser::anything)?;
+pub(super) fn parse(text: &str, kind: GoalExprType) -> Result<(GoalExpr, GoalMetadata), GoalParseError> {
+    let mut parser = GoalParser {
+        tokens: tokenize(text)?,
+        at: 0,
+        scope: Vec::new(),
+        depth: 0,
+        facts: GoalMetadata::default(),
+    };
+    let condition = parser.parse_typed(kind, GoalParser::expression)?;
 
     match parser.peek() {
-        Piece::End => {}
-        Piece::Sign(")") => return parser.fail(say!("goal-closes-nothing")),
+        GoalTokenKind::End => {}
+        GoalTokenKind::Symbol(")") => return parser.fail(say!("goal-closes-nothing")),
         _ => {
-            return parser.fail(say!("goal-needs-connection", found = parser.shown()));
+            return parser.fail(say!("goal-needs-connection", found = parser.describe_token()));
         }
     }
 
     if cost(&condition) > COST_MAX {
-        return Err(GoalError { column: 1, what: say!("goal-too-many-values") });
+        return Err(GoalParseError { column: 1, what: say!("goal-too-many-values") });
     }
     Ok((condition, parser.facts))
 }
 
 /// Returns an upper bound on the number of subexpressions that one evaluation visits.
-fn cost(expr: &Expr) -> u64 {
-    let parts = expr.parts().into_iter().map(cost).fold(1_u64, u64::saturating_add);
+fn cost(expr: &GoalExpr) -> u64 {
+    let parts = expr.children().into_iter().map(cost).fold(1_u64, u64::saturating_add);
     let times = match expr {
-        Expr::Any(variables, _) | Expr::All(variables, _) | Expr::Count(variables, _) => values(variables),
-        Expr::Once(_, recall) | Expr::Lost { recall, .. } => values(&recall.axes).saturating_add(1),
-        Expr::Word(Word::Safe | Word::Open | Word::Doomed, _) => FATE_COST,
+        GoalExpr::Any(variables, _) | GoalExpr::All(variables, _) | GoalExpr::Count(variables, _) => {
+            count_bindings(variables)
+        }
+        GoalExpr::Once(_, recall) | GoalExpr::Lost { recall, .. } => {
+            count_bindings(&recall.axes).saturating_add(1)
+        }
+        GoalExpr::Word(GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed, _) => FATE_COST,
         _ => 1,
     };
     parts.saturating_mul(times)
 }
 
 /// Returns the number of possible assignments of `variables`.
-pub(super) fn values(variables: &[Variable]) -> u64 {
+pub(super) fn count_bindings(variables: &[QuantifiedVariable]) -> u64 {
     let each = variables.iter().map(|variable| match variable.domain {
-        Domain::Servers => u64::from(MAX_SERVERS),
-        Domain::Numbers(from, to) => to.saturating_sub(from).saturating_add(1),
+        VariableDomain::Servers => u64::from(MAX_SERVERS),
+        VariableDomain::Numbers(from, to) => to.saturating_sub(from).saturating_add(1),
     });
     each.fold(1, u64::saturating_mul)
 }
 
 /// The state of parsing one goal.
-pub(super) struct Parser {
-    pub(super) tokens: Vec<Token>,
+pub(super) struct GoalParser {
+    pub(super) tokens: Vec<GoalToken>,
     pub(super) at: usize,
     /// The variables in scope, outermost first.
-    pub(super) scope: Vec<Variable>,
+    pub(super) scope: Vec<QuantifiedVariable>,
     depth: u32,
-    pub(super) facts: Facts,
+    pub(super) facts: GoalMetadata,
 }
 
 // Reading tokens.
-impl Parser {
-    pub(super) fn peek(&self) -> &Piece {
+impl GoalParser {
+    pub(super) fn peek(&self) -> &GoalTokenKind {
         &self.tokens[self.at].piece
     }
 
@@ -89,8 +98,8 @@ impl Parser {
         self.at = (self.at + 1).min(self.tokens.len() - 1);
     }
 
-    pub(super) fn take_sign(&mut self, sign: &str) -> bool {
-        let is = matches!(self.peek(), Piece::Sign(here) if *here == sign);
+    pub(super) fn take_symbol(&mut self, sign: &str) -> bool {
+        let is = matches!(self.peek(), GoalTokenKind::Symbol(here) if *here == sign);
         if is {
             self.next();
         }
@@ -98,7 +107,7 @@ impl Parser {
     }
 
     fn is_word(&self, word: &str) -> bool {
-        matches!(self.peek(), Piece::Word(here) if here.eq_ignore_ascii_case(word))
+        matches!(self.peek(), GoalTokenKind::Word(here) if here.eq_ignore_ascii_case(word))
     }
 
     pub(super) fn take_word(&mut self, word: &str) -> bool {
@@ -109,29 +118,32 @@ impl Parser {
         is
     }
 
-    pub(super) fn need_sign(&mut self, sign: &str, why: Said) -> Result<(), GoalError> {
-        if self.take_sign(sign) { Ok(()) } else { self.fail(say!("goal-needs-sign", sign, why)) }
+    pub(super) fn expect_symbol(&mut self, sign: &str, why: LocalizedText) -> Result<(), GoalParseError> {
+        if self.take_symbol(sign) { Ok(()) } else { self.fail(say!("goal-needs-sign", sign, why)) }
     }
 
     /// Describes the current token for an error message.
-    pub(super) fn shown(&self) -> Said {
+    pub(super) fn describe_token(&self) -> LocalizedText {
         match self.peek() {
-            Piece::Word(text) | Piece::Digits(text) | Piece::Dotted(text) => {
+            GoalTokenKind::Word(text) | GoalTokenKind::Digits(text) | GoalTokenKind::Dotted(text) => {
                 let cut: String = text.chars().take(30).collect();
                 let more = if cut.len() < text.len() { "…" } else { "" };
                 say!("goal-found", text = cut + more)
             }
-            Piece::Sign(sign) => say!("goal-found", text = *sign),
-            Piece::End => say!("goal-end"),
+            GoalTokenKind::Symbol(sign) => say!("goal-found", text = *sign),
+            GoalTokenKind::End => say!("goal-end"),
         }
     }
 
-    pub(super) fn fail<T>(&self, what: Said) -> Result<T, GoalError> {
-        Err(GoalError { column: self.column(), what })
+    pub(super) fn fail<T>(&self, what: LocalizedText) -> Result<T, GoalParseError> {
+        Err(GoalParseError { column: self.column(), what })
     }
 
     /// Runs `inside` one nesting level deeper, or fails at the depth limit.
-    pub(super) fn deeper(&mut self, inside: impl FnOnce(&mut Parser) -> Parsed) -> Parsed {
+    pub(super) fn nested(
+        &mut self,
+        inside: impl FnOnce(&mut GoalParser) -> GoalParseResult,
+    ) -> GoalParseResult {
         if self.depth >= DEPTH_MAX {
             return self.fail(say!("goal-too-deep", most = DEPTH_MAX));
         }
@@ -143,59 +155,59 @@ impl Parser {
 }
 
 // The grammar, from the lowest precedence to the highest.
-impl Parser {
-    pub(super) fn condition(&mut self) -> Parsed {
-        self.of_kind(Kind::Truth, Parser::anything)
+impl GoalParser {
+    pub(super) fn condition(&mut self) -> GoalParseResult {
+        self.parse_typed(GoalExprType::Truth, GoalParser::expression)
     }
 
     /// Parses an expression of any type.
-    pub(super) fn anything(&mut self) -> Parsed {
-        self.deeper(|parser| {
+    pub(super) fn expression(&mut self) -> GoalParseResult {
+        self.nested(|parser| {
             let column = parser.column();
-            let premise = parser.either()?;
+            let premise = parser.disjunction()?;
             if !parser.take_word("implies") {
                 return Ok(premise);
             }
-            require(Kind::Truth, &premise, column)?;
+            require_type(GoalExprType::Truth, &premise, column)?;
             let conclusion = parser.condition()?;
-            Ok(Expr::Implies(Box::new(premise), Box::new(conclusion)))
+            Ok(GoalExpr::Implies(Box::new(premise), Box::new(conclusion)))
         })
     }
 
-    fn either(&mut self) -> Parsed {
-        self.joined("or", |parser| parser.joined("and", Parser::negated, Expr::And), Expr::Or)
+    fn disjunction(&mut self) -> GoalParseResult {
+        self.joined("or", |parser| parser.joined("and", GoalParser::negation, GoalExpr::And), GoalExpr::Or)
     }
 
     fn joined(
         &mut self,
         by: &str,
-        mut part: impl FnMut(&mut Parser) -> Parsed,
-        whole: impl FnOnce(Vec<Expr>) -> Expr,
-    ) -> Parsed {
+        mut part: impl FnMut(&mut GoalParser) -> GoalParseResult,
+        whole: impl FnOnce(Vec<GoalExpr>) -> GoalExpr,
+    ) -> GoalParseResult {
         let column = self.column();
         let first = part(self)?;
         if !self.is_word(by) {
             return Ok(first);
         }
 
-        require(Kind::Truth, &first, column)?;
+        require_type(GoalExprType::Truth, &first, column)?;
         let mut parts = vec![first];
         while self.take_word(by) {
-            parts.push(self.of_kind(Kind::Truth, &mut part)?);
+            parts.push(self.parse_typed(GoalExprType::Truth, &mut part)?);
         }
         Ok(whole(parts))
     }
 
-    fn negated(&mut self) -> Parsed {
+    fn negation(&mut self) -> GoalParseResult {
         if self.take_word("not") {
-            let part = self.deeper(|parser| parser.of_kind(Kind::Truth, Parser::negated))?;
-            return Ok(Expr::Not(Box::new(part)));
+            let part = self.nested(|parser| parser.parse_typed(GoalExprType::Truth, GoalParser::negation))?;
+            return Ok(GoalExpr::Not(Box::new(part)));
         }
 
         let quantifier = match self.peek() {
-            Piece::Word(word) if word.eq_ignore_ascii_case("any") => Expr::Any,
-            Piece::Word(word) if word.eq_ignore_ascii_case("all") => Expr::All,
-            _ => return self.compared(),
+            GoalTokenKind::Word(word) if word.eq_ignore_ascii_case("any") => GoalExpr::Any,
+            GoalTokenKind::Word(word) if word.eq_ignore_ascii_case("all") => GoalExpr::All,
+            _ => return self.comparison(),
         };
         self.next();
         let (variables, part) = self.quantified()?;
@@ -203,159 +215,167 @@ impl Parser {
     }
 
     /// Parses the rest of a quantifier: variables, a colon and a condition.
-    pub(super) fn quantified(&mut self) -> Result<(Vec<Variable>, Expr), GoalError> {
+    pub(super) fn quantified(&mut self) -> Result<(Vec<QuantifiedVariable>, GoalExpr), GoalParseError> {
         let outer = self.scope.len();
         loop {
             let variable = self.new_variable()?;
             self.scope.push(variable);
-            if !self.take_sign(",") {
+            if !self.take_symbol(",") {
                 break;
             }
         }
 
-        self.need_sign(":", say!("goal-needs-colon"))?;
+        self.expect_symbol(":", say!("goal-needs-colon"))?;
         let part = self.condition()?;
         Ok((self.scope.split_off(outer), part))
     }
 
-    fn new_variable(&mut self) -> Result<Variable, GoalError> {
-        let Piece::Word(word) = self.peek() else {
-            return self.fail(say!("goal-needs-variable", found = self.shown()));
+    fn new_variable(&mut self) -> Result<QuantifiedVariable, GoalParseError> {
+        let GoalTokenKind::Word(word) = self.peek() else {
+            return self.fail(say!("goal-needs-variable", found = self.describe_token()));
         };
 
         let name = word.to_ascii_lowercase();
-        let reserved =
-            || SPECIAL.iter().chain(&CONNECTING).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name));
-        if is_like_server(&name) || Word::of(&name).is_some_and(Word::is_reserved) || reserved() {
-            return self.fail(say!("goal-reserved", found = self.shown()));
+        let reserved = || {
+            SPECIAL_FORMS.iter().chain(&KEYWORDS).chain(&ROLES).any(|word| word.eq_ignore_ascii_case(&name))
+        };
+        if looks_like_server_id(&name)
+            || GoalBuiltin::of(&name).is_some_and(GoalBuiltin::is_reserved)
+            || reserved()
+        {
+            return self.fail(say!("goal-reserved", found = self.describe_token()));
         }
         if self.scope.iter().any(|known| known.name == name) {
-            return self.fail(say!("goal-variable-twice", found = self.shown()));
+            return self.fail(say!("goal-variable-twice", found = self.describe_token()));
         }
         if self.scope.len() >= VARIABLES_MAX {
             return self.fail(say!("goal-too-many-variables", most = VARIABLES_MAX));
         }
 
         self.next();
-        let domain = if self.take_word("in") { self.range()? } else { Domain::Servers };
-        Ok(Variable { name, slot: self.scope.len(), domain })
+        let domain = if self.take_word("in") { self.range()? } else { VariableDomain::Servers };
+        Ok(QuantifiedVariable { name, slot: self.scope.len(), domain })
     }
 
-    fn range(&mut self) -> Result<Domain, GoalError> {
+    fn range(&mut self) -> Result<VariableDomain, GoalParseError> {
         let column = self.column();
         let from = self.plain_number()?;
-        self.need_sign("..", say!("goal-needs-range"))?;
+        self.expect_symbol("..", say!("goal-needs-range"))?;
         let to = self.plain_number()?;
         if from > to {
-            return Err(GoalError {
+            return Err(GoalParseError {
                 column,
                 what: say!("goal-range-reversed", range = format!("{from}..{to}")),
             });
         }
-        Ok(Domain::Numbers(from, to))
+        Ok(VariableDomain::Numbers(from, to))
     }
 
-    fn plain_number(&mut self) -> Result<u64, GoalError> {
+    fn plain_number(&mut self) -> Result<u64, GoalParseError> {
         match self.peek() {
-            Piece::Digits(digits) => {
+            GoalTokenKind::Digits(digits) => {
                 let number = self.number(digits)?;
                 self.next();
                 Ok(number)
             }
-            _ => self.fail(say!("goal-needs-number", found = self.shown())),
+            _ => self.fail(say!("goal-needs-number", found = self.describe_token())),
         }
     }
 
-    pub(super) fn number(&self, digits: &str) -> Result<u64, GoalError> {
+    pub(super) fn number(&self, digits: &str) -> Result<u64, GoalParseError> {
         let number =
             Some(digits).filter(|digits| digits.len() <= DIGITS_MAX).and_then(|digits| digits.parse().ok());
         number.map_or_else(
-            || self.fail(say!("goal-number-too-large", found = self.shown(), most = DIGITS_MAX)),
+            || self.fail(say!("goal-number-too-large", found = self.describe_token(), most = DIGITS_MAX)),
             Ok,
         )
     }
 
-    fn compared(&mut self) -> Parsed {
+    fn comparison(&mut self) -> GoalParseResult {
         let column = self.column();
         let left = self.sum()?;
         let Some(relation) = self.take_relation() else { return Ok(left) };
         let right_column = self.column();
         let right = self.sum()?;
 
-        let left = if right.kind() == Kind::Log { self.as_log(left, column)? } else { left };
-        let right = if left.kind() == Kind::Log { self.as_log(right, right_column)? } else { right };
-        if left.kind() == Kind::Truth {
-            return Err(GoalError { column, what: say!("goal-condition-compared") });
+        let left = if right.kind() == GoalExprType::Log { self.as_log(left, column)? } else { left };
+        let right = if left.kind() == GoalExprType::Log { self.as_log(right, right_column)? } else { right };
+        if left.kind() == GoalExprType::Truth {
+            return Err(GoalParseError { column, what: say!("goal-condition-compared") });
         }
-        require(left.kind(), &right, right_column)?;
-        if relation.orders() && left.kind() != Kind::Number {
+        require_type(left.kind(), &right, right_column)?;
+        if relation.is_ordering() && left.kind() != GoalExprType::Number {
             let what = say!("goal-no-order", kind = left.kind());
-            return Err(GoalError { column, what });
+            return Err(GoalParseError { column, what });
         }
 
         if self.take_relation().is_some() {
             self.at -= 1;
             return self.fail(say!("goal-compares-two"));
         }
-        Ok(Expr::Compare(relation, Box::new(left), Box::new(right)))
+        Ok(GoalExpr::Compare(relation, Box::new(left), Box::new(right)))
     }
 
-    fn take_relation(&mut self) -> Option<Relation> {
-        let Piece::Sign(sign) = *self.peek() else { return None };
-        let (_, relation) = Relation::ALL.into_iter().find(|(known, _)| *known == sign)?;
+    fn take_relation(&mut self) -> Option<ComparisonOperator> {
+        let GoalTokenKind::Symbol(sign) = *self.peek() else { return None };
+        let (_, relation) = ComparisonOperator::ALL.into_iter().find(|(known, _)| *known == sign)?;
         self.next();
         Some(relation)
     }
 
     /// Reinterprets a number that is compared with a log: each digit is the term of an entry.
-    fn as_log(&self, expr: Expr, column: usize) -> Parsed {
+    fn as_log(&self, expr: GoalExpr, column: usize) -> GoalParseResult {
         match expr {
-            Expr::Number(number) => {
+            GoalExpr::Number(number) => {
                 let terms = notation::read_terms(&number.to_string());
                 let what = say!("goal-number-no-log", number = number.to_string());
-                terms.map(Expr::Log).ok_or(GoalError { column, what })
+                terms.map(GoalExpr::Log).ok_or(GoalParseError { column, what })
             }
             other => Ok(other),
         }
     }
 
-    pub(super) fn sum(&mut self) -> Parsed {
+    pub(super) fn sum(&mut self) -> GoalParseResult {
         let column = self.column();
         let first = self.primary()?;
         let mut parts = vec![(false, first)];
         loop {
             let minus = match self.peek() {
-                Piece::Sign("+") => false,
-                Piece::Sign("-") => true,
+                GoalTokenKind::Symbol("+") => false,
+                GoalTokenKind::Symbol("-") => true,
                 _ => break,
             };
-            require(Kind::Number, &parts[0].1, column)?;
+            require_type(GoalExprType::Number, &parts[0].1, column)?;
             self.next();
-            parts.push((minus, self.of_kind(Kind::Number, Parser::primary)?));
+            parts.push((minus, self.parse_typed(GoalExprType::Number, GoalParser::primary)?));
         }
-        Ok(if parts.len() > 1 { Expr::Sum(parts) } else { parts.swap_remove(0).1 })
+        Ok(if parts.len() > 1 { GoalExpr::Sum(parts) } else { parts.swap_remove(0).1 })
     }
 
     /// Runs `parse`, and checks that the expression has type `kind`.
-    pub(super) fn of_kind(&mut self, kind: Kind, parse: impl FnOnce(&mut Parser) -> Parsed) -> Parsed {
+    pub(super) fn parse_typed(
+        &mut self,
+        kind: GoalExprType,
+        parse: impl FnOnce(&mut GoalParser) -> GoalParseResult,
+    ) -> GoalParseResult {
         let column = self.column();
         let expr = parse(self)?;
-        require(kind, &expr, column)?;
+        require_type(kind, &expr, column)?;
         Ok(expr)
     }
 }
 
 /// Returns a type error, with a hint if possible, unless `expr` has type `kind`.
-fn require(kind: Kind, expr: &Expr, column: usize) -> Result<(), GoalError> {
+fn require_type(kind: GoalExprType, expr: &GoalExpr, column: usize) -> Result<(), GoalParseError> {
     if expr.kind() == kind {
         return Ok(());
     }
 
     let help = match (kind, expr.kind()) {
-        (Kind::Truth, Kind::Number) => Some("term(S1) > 2"),
-        (Kind::Truth, Kind::Role) => Some("role(S1) = leader"),
-        (Kind::Truth, Kind::Server) => Some("vote(S2) = S1"),
-        (Kind::Truth, Kind::Log) => Some("log(S1) = 1122"),
+        (GoalExprType::Truth, GoalExprType::Number) => Some("term(S1) > 2"),
+        (GoalExprType::Truth, GoalExprType::Role) => Some("role(S1) = leader"),
+        (GoalExprType::Truth, GoalExprType::Server) => Some("vote(S2) = S1"),
+        (GoalExprType::Truth, GoalExprType::Log) => Some("log(S1) = 1122"),
         _ => None,
     };
 
@@ -363,13 +383,13 @@ fn require(kind: Kind, expr: &Expr, column: usize) -> Result<(), GoalError> {
     let found = say!("goal-kind", found = is);
     let what = match help {
         Some(example) => say!("goal-needs-comparison", found, example),
-        None if (kind, is) == (Kind::Server, Kind::Number) => say!("goal-number-no-server"),
+        None if (kind, is) == (GoalExprType::Server, GoalExprType::Number) => say!("goal-number-no-server"),
         None => say!("goal-wrong-kind", wanted = kind, found),
     };
-    Err(GoalError { column, what })
+    Err(GoalParseError { column, what })
 }
 
 /// Whether `word` starts like a server ID, such as `S1`. Variables can't have such names.
-pub(super) fn is_like_server(word: &str) -> bool {
+pub(super) fn looks_like_server_id(word: &str) -> bool {
     word.strip_prefix(['S', 's']).is_some_and(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
 }

@@ -1,16 +1,16 @@
 //! The syntax tree of a goal, and its canonical text form.
 
-use super::kind::Kind;
-use super::words::{ROLES, Word};
+use super::builtins::{GoalBuiltin, ROLES};
+use super::expr_type::GoalExprType;
 use crate::check::Property;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
 use crate::sim::notation;
 use std::fmt;
 
 /// A comparison operator of the goal language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Relation {
+pub(super) enum ComparisonOperator {
     Equal,
     Unequal,
     Less,
@@ -19,25 +19,25 @@ pub(super) enum Relation {
     AtLeast,
 }
 
-impl Relation {
-    pub(super) const ALL: [(&str, Relation); 6] = [
-        ("=", Relation::Equal),
-        ("!=", Relation::Unequal),
-        ("<", Relation::Less),
-        ("<=", Relation::AtMost),
-        (">", Relation::More),
-        (">=", Relation::AtLeast),
+impl ComparisonOperator {
+    pub(super) const ALL: [(&str, ComparisonOperator); 6] = [
+        ("=", ComparisonOperator::Equal),
+        ("!=", ComparisonOperator::Unequal),
+        ("<", ComparisonOperator::Less),
+        ("<=", ComparisonOperator::AtMost),
+        (">", ComparisonOperator::More),
+        (">=", ComparisonOperator::AtLeast),
     ];
 
     /// Whether this is `<`, `<=`, `>` or `>=`, which apply only to numbers.
-    pub(super) fn orders(self) -> bool {
-        !matches!(self, Relation::Equal | Relation::Unequal)
+    pub(super) fn is_ordering(self) -> bool {
+        !matches!(self, ComparisonOperator::Equal | ComparisonOperator::Unequal)
     }
 }
 
 /// The values that a quantified variable ranges over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Domain {
+pub(super) enum VariableDomain {
     /// Any server of the cluster.
     Servers,
     /// An inclusive range of numbers.
@@ -46,29 +46,29 @@ pub(super) enum Domain {
 
 /// A variable that `any`, `all` or `count` binds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Variable {
+pub(super) struct QuantifiedVariable {
     pub(super) name: String,
     /// The variable's index in the evaluator's array of values.
     pub(super) slot: usize,
-    pub(super) domain: Domain,
+    pub(super) domain: VariableDomain,
 }
 
 /// The memory bits of one `once` or `lost`. They start at `first`, with one bit for each assignment of the
 /// variables in `axes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Recall {
+pub(super) struct MemoryBitRange {
     pub(super) first: u32,
-    pub(super) axes: Vec<Variable>,
+    pub(super) axes: Vec<QuantifiedVariable>,
 }
 
-impl Recall {
+impl MemoryBitRange {
     /// Returns the mask of the bit for these values of the variables.
     #[inline]
     pub(super) fn bit(&self, values: &[u64]) -> u64 {
         let place = self.axes.iter().fold(0, |place, axis| {
             let (from, size) = match axis.domain {
-                Domain::Servers => (1, u64::from(MAX_SERVERS)),
-                Domain::Numbers(from, to) => (from, to - from + 1),
+                VariableDomain::Servers => (1, u64::from(MAX_SERVERS)),
+                VariableDomain::Numbers(from, to) => (from, to - from + 1),
             };
             place * size + (values[axis.slot] - from)
         });
@@ -78,77 +78,81 @@ impl Recall {
 
 /// An expression of the goal language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Expr {
+pub(super) enum GoalExpr {
     Number(u64),
     Server(ServerId),
-    Nobody,
+    NoServer,
     Role(RoleName),
     Log(Vec<Term>),
-    Variable(Variable),
-    Word(Word, Vec<Expr>),
+    Variable(QuantifiedVariable),
+    Word(GoalBuiltin, Vec<GoalExpr>),
     /// `committed(index of term … in term …)`, where both terms are optional.
     Committed {
-        index: Box<Expr>,
-        of: Option<Box<Expr>>,
-        within: Option<Box<Expr>>,
+        index: Box<GoalExpr>,
+        of: Option<Box<GoalExpr>>,
+        within: Option<Box<GoalExpr>>,
     },
     /// The entry with this index and term was once in a log, and is now in none.
     Lost {
-        index: Box<Expr>,
-        of: Box<Expr>,
-        recall: Recall,
+        index: Box<GoalExpr>,
+        of: Box<GoalExpr>,
+        recall: MemoryBitRange,
     },
     Violated(Option<Property>),
-    Once(Box<Expr>, Recall),
-    Count(Vec<Variable>, Box<Expr>),
+    Once(Box<GoalExpr>, MemoryBitRange),
+    Count(Vec<QuantifiedVariable>, Box<GoalExpr>),
     /// The operands, each with a flag that is true if it is subtracted.
-    Sum(Vec<(bool, Expr)>),
-    Compare(Relation, Box<Expr>, Box<Expr>),
-    Not(Box<Expr>),
-    And(Vec<Expr>),
-    Or(Vec<Expr>),
-    Implies(Box<Expr>, Box<Expr>),
-    Any(Vec<Variable>, Box<Expr>),
-    All(Vec<Variable>, Box<Expr>),
+    Sum(Vec<(bool, GoalExpr)>),
+    Compare(ComparisonOperator, Box<GoalExpr>, Box<GoalExpr>),
+    Not(Box<GoalExpr>),
+    And(Vec<GoalExpr>),
+    Or(Vec<GoalExpr>),
+    Implies(Box<GoalExpr>, Box<GoalExpr>),
+    Any(Vec<QuantifiedVariable>, Box<GoalExpr>),
+    All(Vec<QuantifiedVariable>, Box<GoalExpr>),
 }
 
-impl Expr {
-    pub(super) fn kind(&self) -> Kind {
+impl GoalExpr {
+    pub(super) fn kind(&self) -> GoalExprType {
         match self {
-            Expr::Number(_) | Expr::Count(..) | Expr::Sum(_) => Kind::Number,
-            Expr::Server(_) | Expr::Nobody => Kind::Server,
-            Expr::Role(_) => Kind::Role,
-            Expr::Log(_) => Kind::Log,
-            Expr::Variable(Variable { domain: Domain::Servers, .. }) => Kind::Server,
-            Expr::Variable(Variable { domain: Domain::Numbers(..), .. }) => Kind::Number,
-            Expr::Word(word, _) => word.result(),
-            _ => Kind::Truth,
+            GoalExpr::Number(_) | GoalExpr::Count(..) | GoalExpr::Sum(_) => GoalExprType::Number,
+            GoalExpr::Server(_) | GoalExpr::NoServer => GoalExprType::Server,
+            GoalExpr::Role(_) => GoalExprType::Role,
+            GoalExpr::Log(_) => GoalExprType::Log,
+            GoalExpr::Variable(QuantifiedVariable { domain: VariableDomain::Servers, .. }) => {
+                GoalExprType::Server
+            }
+            GoalExpr::Variable(QuantifiedVariable { domain: VariableDomain::Numbers(..), .. }) => {
+                GoalExprType::Number
+            }
+            GoalExpr::Word(word, _) => word.result(),
+            _ => GoalExprType::Truth,
         }
     }
 
     /// Returns the direct subexpressions.
-    pub(super) fn parts(&self) -> Vec<&Expr> {
+    pub(super) fn children(&self) -> Vec<&GoalExpr> {
         match self {
-            Expr::Number(_)
-            | Expr::Server(_)
-            | Expr::Nobody
-            | Expr::Role(_)
-            | Expr::Log(_)
-            | Expr::Variable(_)
-            | Expr::Violated(_) => Vec::new(),
-            Expr::Word(_, parts) | Expr::And(parts) | Expr::Or(parts) => parts.iter().collect(),
-            Expr::Sum(parts) => parts.iter().map(|(_, part)| part).collect(),
-            Expr::Committed { index, of, within } => {
+            GoalExpr::Number(_)
+            | GoalExpr::Server(_)
+            | GoalExpr::NoServer
+            | GoalExpr::Role(_)
+            | GoalExpr::Log(_)
+            | GoalExpr::Variable(_)
+            | GoalExpr::Violated(_) => Vec::new(),
+            GoalExpr::Word(_, parts) | GoalExpr::And(parts) | GoalExpr::Or(parts) => parts.iter().collect(),
+            GoalExpr::Sum(parts) => parts.iter().map(|(_, part)| part).collect(),
+            GoalExpr::Committed { index, of, within } => {
                 [Some(index), of.as_ref(), within.as_ref()].into_iter().flatten().map(AsRef::as_ref).collect()
             }
-            Expr::Lost { index: one, of: other, .. }
-            | Expr::Compare(_, one, other)
-            | Expr::Implies(one, other) => vec![one, other],
-            Expr::Not(part)
-            | Expr::Once(part, _)
-            | Expr::Count(_, part)
-            | Expr::Any(_, part)
-            | Expr::All(_, part) => vec![part],
+            GoalExpr::Lost { index: one, of: other, .. }
+            | GoalExpr::Compare(_, one, other)
+            | GoalExpr::Implies(one, other) => vec![one, other],
+            GoalExpr::Not(part)
+            | GoalExpr::Once(part, _)
+            | GoalExpr::Count(_, part)
+            | GoalExpr::Any(_, part)
+            | GoalExpr::All(_, part) => vec![part],
         }
     }
 
@@ -156,122 +160,141 @@ impl Expr {
     pub(super) fn names_old_terms(&self) -> bool {
         let names = matches!(
             self,
-            Expr::Word(Word::LeaderOf | Word::CommittedIn, _) | Expr::Committed { within: Some(_), .. }
+            GoalExpr::Word(GoalBuiltin::LeaderOf | GoalBuiltin::CommittedIn, _)
+                | GoalExpr::Committed { within: Some(_), .. }
         );
-        names || self.parts().into_iter().any(Expr::names_old_terms)
+        names || self.children().into_iter().any(GoalExpr::names_old_terms)
     }
 
     /// Whether the expression uses `safe`, `open` or `doomed`.
     pub(super) fn asks_fate(&self) -> bool {
-        matches!(self, Expr::Word(Word::Safe | Word::Open | Word::Doomed, _))
-            || self.parts().into_iter().any(Expr::asks_fate)
+        matches!(self, GoalExpr::Word(GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed, _))
+            || self.children().into_iter().any(GoalExpr::asks_fate)
     }
 
     /// See [`super::Goal::fits_search`].
-    pub(super) fn beyond_search(&self) -> Option<Said> {
+    pub(super) fn unsupported_in_search(&self) -> Option<LocalizedText> {
         let beyond = match self {
-            Expr::Word(Word::Leader, _) => Some(say!("goal-search-leader")),
+            GoalExpr::Word(GoalBuiltin::Leader, _) => Some(say!("goal-search-leader")),
             // A search merges states that these functions could distinguish.
-            Expr::Word(word @ (Word::Safe | Word::Open | Word::Doomed), _) => {
+            GoalExpr::Word(word @ (GoalBuiltin::Safe | GoalBuiltin::Open | GoalBuiltin::Doomed), _) => {
                 Some(say!("goal-search-fate", word = word.name()))
             }
-            Expr::Violated(Some(property)) if !Property::FIGURE_3.contains(property) => {
+            GoalExpr::Violated(Some(property)) if !Property::FIGURE_3.contains(property) => {
                 Some(say!("goal-search-property", property = property.name()))
             }
             _ => None,
         };
-        beyond.or_else(|| self.parts().into_iter().find_map(Expr::beyond_search))
+        beyond.or_else(|| self.children().into_iter().find_map(GoalExpr::unsupported_in_search))
     }
 
     /// Whether the expression needs parentheses as an operand of `and`, `or` or `not`.
-    fn is_loose(&self) -> bool {
-        matches!(self, Expr::And(_) | Expr::Or(_) | Expr::Implies(..) | Expr::Any(..) | Expr::All(..))
+    fn needs_parentheses(&self) -> bool {
+        matches!(
+            self,
+            GoalExpr::And(_)
+                | GoalExpr::Or(_)
+                | GoalExpr::Implies(..)
+                | GoalExpr::Any(..)
+                | GoalExpr::All(..)
+        )
     }
 }
 
 /// Displays an expression, in parentheses if the flag is set.
-struct Closed<'a>(&'a Expr, bool);
+struct MaybeParenthesized<'a>(&'a GoalExpr, bool);
 
-impl fmt::Display for Closed<'_> {
+impl fmt::Display for MaybeParenthesized<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.1 { write!(f, "({})", self.0) } else { self.0.fmt(f) }
     }
 }
 
-impl fmt::Display for Expr {
+impl fmt::Display for GoalExpr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Expr::Number(number) => number.fmt(f),
-            Expr::Server(id) => id.fmt(f),
-            Expr::Nobody => f.write_str("none"),
-            Expr::Role(role) => f.write_str(role_name(*role)),
-            Expr::Log(terms) if terms.is_empty() => f.write_str("empty"),
-            Expr::Log(terms) => f.write_str(&notation::write_terms(terms)),
-            Expr::Variable(variable) => f.write_str(&variable.name),
-            Expr::Word(word, arguments) => {
+            GoalExpr::Number(number) => number.fmt(f),
+            GoalExpr::Server(id) => id.fmt(f),
+            GoalExpr::NoServer => f.write_str("none"),
+            GoalExpr::Role(role) => f.write_str(role_name(*role)),
+            GoalExpr::Log(terms) if terms.is_empty() => f.write_str("empty"),
+            GoalExpr::Log(terms) => f.write_str(&notation::write_terms(terms)),
+            GoalExpr::Variable(variable) => f.write_str(&variable.name),
+            GoalExpr::Word(word, arguments) => {
                 f.write_str(word.name())?;
                 if arguments.is_empty() {
                     return Ok(());
                 }
-                let arguments: Vec<String> = arguments.iter().map(Expr::to_string).collect();
+                let arguments: Vec<String> = arguments.iter().map(GoalExpr::to_string).collect();
                 write!(f, "({})", arguments.join(", "))
             }
-            Expr::Committed { index, of, within } => {
+            GoalExpr::Committed { index, of, within } => {
                 write!(f, "committed({index}")?;
                 of.iter().try_for_each(|term| write!(f, " of term {term}"))?;
                 within.iter().try_for_each(|term| write!(f, " in term {term}"))?;
                 f.write_str(")")
             }
-            Expr::Lost { index, of, .. } => write!(f, "lost({index} of term {of})"),
-            Expr::Violated(None) => f.write_str("violated"),
-            Expr::Violated(Some(property)) => write!(f, "violated({})", property.word()),
-            Expr::Once(part, _) => write!(f, "once({part})"),
-            Expr::Count(variables, part) => write!(f, "count({}: {part})", Variables(variables)),
-            Expr::Sum(parts) => {
+            GoalExpr::Lost { index, of, .. } => write!(f, "lost({index} of term {of})"),
+            GoalExpr::Violated(None) => f.write_str("violated"),
+            GoalExpr::Violated(Some(property)) => write!(f, "violated({})", property.word()),
+            GoalExpr::Once(part, _) => write!(f, "once({part})"),
+            GoalExpr::Count(variables, part) => write!(f, "count({}: {part})", VariableList(variables)),
+            GoalExpr::Sum(parts) => {
                 for (number, (minus, part)) in parts.iter().enumerate() {
                     match (number, minus) {
                         (0, _) => {}
                         (_, true) => f.write_str(" - ")?,
                         (_, false) => f.write_str(" + ")?,
                     }
-                    write!(f, "{}", Closed(part, matches!(part, Expr::Sum(_))))?;
+                    write!(f, "{}", MaybeParenthesized(part, matches!(part, GoalExpr::Sum(_))))?;
                 }
                 Ok(())
             }
-            Expr::Compare(relation, one, other) => {
-                let sign =
-                    Relation::ALL.iter().find(|(_, known)| known == relation).map_or("", |(sign, _)| sign);
+            GoalExpr::Compare(relation, one, other) => {
+                let sign = ComparisonOperator::ALL
+                    .iter()
+                    .find(|(_, known)| known == relation)
+                    .map_or("", |(sign, _)| sign);
                 write!(f, "{one} {sign} {other}")
             }
-            Expr::Not(part) => {
-                write!(f, "not {}", Closed(part, part.is_loose() || matches!(**part, Expr::Compare(..))))
+            GoalExpr::Not(part) => {
+                write!(
+                    f,
+                    "not {}",
+                    MaybeParenthesized(
+                        part,
+                        part.needs_parentheses() || matches!(**part, GoalExpr::Compare(..))
+                    )
+                )
             }
-            Expr::And(parts) => join(f, parts, "and"),
-            Expr::Or(parts) => join(f, parts, "or"),
-            Expr::Implies(one, other) => write!(f, "{} implies {other}", Closed(one, one.is_loose())),
-            Expr::Any(variables, part) => write!(f, "any {}: {part}", Variables(variables)),
-            Expr::All(variables, part) => write!(f, "all {}: {part}", Variables(variables)),
+            GoalExpr::And(parts) => join(f, parts, "and"),
+            GoalExpr::Or(parts) => join(f, parts, "or"),
+            GoalExpr::Implies(one, other) => {
+                write!(f, "{} implies {other}", MaybeParenthesized(one, one.needs_parentheses()))
+            }
+            GoalExpr::Any(variables, part) => write!(f, "any {}: {part}", VariableList(variables)),
+            GoalExpr::All(variables, part) => write!(f, "all {}: {part}", VariableList(variables)),
         }
     }
 }
 
-fn join(f: &mut fmt::Formatter<'_>, parts: &[Expr], by: &str) -> fmt::Result {
+fn join(f: &mut fmt::Formatter<'_>, parts: &[GoalExpr], by: &str) -> fmt::Result {
     for (number, part) in parts.iter().enumerate() {
         if number > 0 {
             write!(f, " {by} ")?;
         }
-        write!(f, "{}", Closed(part, part.is_loose()))?;
+        write!(f, "{}", MaybeParenthesized(part, part.needs_parentheses()))?;
     }
     Ok(())
 }
 
-struct Variables<'a>(&'a [Variable]);
+struct VariableList<'a>(&'a [QuantifiedVariable]);
 
-impl fmt::Display for Variables<'_> {
+impl fmt::Display for VariableList<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (number, Variable { name, domain, .. }) in self.0.iter().enumerate() {
+        for (number, QuantifiedVariable { name, domain, .. }) in self.0.iter().enumerate() {
             write!(f, "{}{name}", if number == 0 { "" } else { ", " })?;
-            if let Domain::Numbers(from, to) = domain {
+            if let VariableDomain::Numbers(from, to) = domain {
                 write!(f, " in {from}..{to}")?;
             }
         }

@@ -8,20 +8,23 @@
 //! checker handles each response as it arrives and discards settled operations, so that its cost does not
 //! grow with the run.
 
-mod frontier;
-mod impossible;
-mod model;
-mod problem;
+mod failure_message;
+mod impossible_reads;
+mod key_scheduler;
+mod online_checker;
+mod online_key_checker;
 mod search;
-mod seen;
-mod texts;
-mod told;
-mod turns;
-mod watching;
+mod search_input;
+mod sequential_model;
+mod value_interning;
+mod visited_set;
 
-use super::history::{History, Operation};
+use super::history::{ClientHistory, HistoryOperation};
 
-pub(super) use watching::Watching;
+pub(super) use online_checker::OnlineLinearizabilityChecker;
+
+#[doc(hidden)]
+pub use crate::compat::check_linearizability::*;
 
 /// The usual limit of search steps per key for [`check`].
 pub const STEPS: u64 = 5_000_000;
@@ -31,18 +34,18 @@ pub const BYTES: u64 = 256_000_000;
 
 /// Whether a history is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum LinearizabilityVerdict {
     /// The history is linearizable.
     Yes,
     /// The history is not linearizable.
-    No(Failure),
+    No(LinearizabilityFailure),
     /// The check reached a limit before it could decide.
     Undecided,
 }
 
 /// The evidence that a key's operations are not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub struct LinearizabilityFailure {
     /// The affected key.
     pub key: String,
     /// How many operations on the key there are, besides unanswered reads.
@@ -54,40 +57,40 @@ pub struct Failure {
     /// first. Holds just one operation if no order at all explains its result.
     pub nowhere: Vec<usize>,
     /// The last write in `order`, if relevant, followed by the first operation of `nowhere`.
-    pub operations: Vec<Operation>,
+    pub operations: Vec<HistoryOperation>,
     /// A one-sentence explanation of the failure.
     pub sentence: String,
     /// The data needed to rebuild `sentence` with other client names.
-    reason: told::Reason,
+    reason: failure_message::NonLinearizableReason,
 }
 
-impl Failure {
+impl LinearizabilityFailure {
     /// The same sentence with other names for the clients: `told` describes each operation.
     #[must_use]
-    pub fn sentence_with(&self, told: &dyn Fn(&Operation) -> String) -> String {
-        told::sentence(&self.key, &self.operations, &self.reason, told)
+    pub fn sentence_with(&self, told: &dyn Fn(&HistoryOperation) -> String) -> String {
+        failure_message::sentence(&self.key, &self.operations, &self.reason, told)
     }
 }
 
 /// The resource limits of a linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bounds {
+pub struct LinearizabilityLimits {
     /// The maximum number of steps per key. A step places one operation in an order.
     pub steps: u64,
     /// How much memory the searches may take together, in bytes, beside the history itself.
     pub bytes: u64,
 }
 
-impl Default for Bounds {
+impl Default for LinearizabilityLimits {
     /// Unlimited steps, and [`BYTES`] of memory.
-    fn default() -> Bounds {
-        Bounds { steps: u64::MAX, bytes: BYTES }
+    fn default() -> LinearizabilityLimits {
+        LinearizabilityLimits { steps: u64::MAX, bytes: BYTES }
     }
 }
 
 /// Why the search for a key's order stopped without a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Bound {
+pub enum LinearizabilityStopReason {
     /// The step limit was reached.
     Steps,
     /// The memory limit was reached, and this key's search used the most.
@@ -98,7 +101,7 @@ pub enum Bound {
 
 /// The progress of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub struct LinearizabilityProgress {
     /// How many keys there are.
     pub keys: usize,
     /// The number of keys found linearizable so far.
@@ -111,48 +114,52 @@ pub struct Progress {
 
 /// The verdict of a linearizability check, with details for each key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judgement {
+pub struct LinearizabilityReport {
     /// Whether the history is linearizable.
-    pub verdict: Verdict,
+    pub verdict: LinearizabilityVerdict,
     /// The results, sorted by key: all keys if the history is linearizable, the undecided keys if it is
     /// undecided, and none if it is not linearizable.
-    pub keys: Vec<OfKey>,
+    pub keys: Vec<KeyLinearization>,
     /// The progress when the check ended.
-    pub progress: Progress,
+    pub progress: LinearizabilityProgress,
 }
 
 /// The result of the search for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OfKey {
+pub struct KeyLinearization {
     /// The key.
     pub key: String,
     /// A valid order of the key's operations, as indexes into the history; the longest one found if the
     /// search stopped early. It includes unanswered operations only where a response requires them.
     pub order: Vec<usize>,
     /// Why the search stopped early, if it did.
-    pub bound: Option<Bound>,
+    pub bound: Option<LinearizabilityStopReason>,
 }
 
 /// Whether a history is linearizable, decided in at most `steps` steps for each key and [`BYTES`] of
 /// memory.
 #[must_use]
-pub fn check(history: &History, steps: u64) -> Verdict {
-    judge(history, Bounds { steps, ..Bounds::default() }, |_| true).verdict
+pub fn check(history: &ClientHistory, steps: u64) -> LinearizabilityVerdict {
+    judge(history, LinearizabilityLimits { steps, ..LinearizabilityLimits::default() }, |_| true).verdict
 }
 
 /// Checks a history, and returns the order found for each key. The keys are searched in short turns. After
 /// each turn, `watch` may return false to cancel.
 #[must_use]
-pub fn judge(history: &History, bounds: Bounds, watch: impl FnMut(&Progress) -> bool) -> Judgement {
-    turns::judge(history, bounds, watch)
+pub fn judge(
+    history: &ClientHistory,
+    bounds: LinearizabilityLimits,
+    watch: impl FnMut(&LinearizabilityProgress) -> bool,
+) -> LinearizabilityReport {
+    key_scheduler::judge(history, bounds, watch)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::frontier::{Asked, Frontier, Shows};
+    use super::online_key_checker::{InvokedOperation, OnlineKeyChecker, ResponseVerdict};
     use super::*;
-    use crate::check::history::Done;
-    use crate::kv::{Op, Output};
+    use crate::check::history::OperationReturn;
+    use crate::kv::{KvOutput, Op};
     use crate::sim::EventId;
     use rand::rngs::Xoshiro256PlusPlus;
     use rand::{Rng, SeedableRng};
@@ -160,12 +167,12 @@ mod tests {
 
     /// Feeds random operations on one key, some with wrong responses, to both the online checker and the
     /// search.
-    struct Both {
+    struct DifferentialTest {
         dice: Xoshiro256PlusPlus,
-        frontier: Frontier,
-        history: Vec<Operation>,
+        frontier: OnlineKeyChecker,
+        history: Vec<HistoryOperation>,
         /// The key's true value.
-        state: model::State,
+        state: sequential_model::RegisterValue,
         /// The indexes of a retried operation and of its retry.
         twice: Option<(usize, usize)>,
         now_us: u64,
@@ -173,7 +180,7 @@ mod tests {
         known: bool,
     }
 
-    impl Both {
+    impl DifferentialTest {
         fn below(&mut self, n: u64) -> u64 {
             self.dice.next_u64() % n
         }
@@ -192,23 +199,23 @@ mod tests {
 
         fn call(&mut self, client: u32) -> usize {
             let op = self.op();
-            self.history.push(Operation { client, op, call_us: self.now_us, done: None });
+            self.history.push(HistoryOperation { client, op, call_us: self.now_us, done: None });
             self.history.len() - 1
         }
 
-        fn asked(&self, which: usize) -> Arc<Asked> {
-            let Operation { op, call_us, .. } = self.history[which].clone();
-            Arc::new(Asked { id: which as u64, client: 1, op, call_us, event: EventId(0) })
+        fn asked(&self, which: usize) -> Arc<InvokedOperation> {
+            let HistoryOperation { op, call_us, .. } = self.history[which].clone();
+            Arc::new(InvokedOperation { id: which as u64, client: 1, op, call_us, event: EventId(0) })
         }
 
         /// Executes an operation. Sometimes loses its write, or returns a random value.
-        fn answer(&mut self, which: usize) -> Output {
-            let (after, output) = model::step(&self.history[which].op, &self.state);
+        fn answer(&mut self, which: usize) -> KvOutput {
+            let (after, output) = sequential_model::step(&self.history[which].op, &self.state);
             if self.below(6) > 0 {
                 self.state = after;
             }
             match output {
-                Output::Value(_) if self.below(4) == 0 => Output::Value(Some(self.below(3).to_string())),
+                KvOutput::Value(_) if self.below(4) == 0 => KvOutput::Value(Some(self.below(3).to_string())),
                 output => output,
             }
         }
@@ -221,9 +228,14 @@ mod tests {
                 other[first].call_us = self.history[second].call_us;
                 other[second].call_us = self.history[first].call_us;
             }
-            let verdicts = [self.history.clone(), other].map(|history| check(&History(history), STEPS));
-            let history = History(self.history.clone()).to_json();
-            assert_eq!(verdicts.contains(&Verdict::Yes), well, "{verdicts:?} {:?}\n{history}", self.twice);
+            let verdicts = [self.history.clone(), other].map(|history| check(&ClientHistory(history), STEPS));
+            let history = ClientHistory(self.history.clone()).to_json();
+            assert_eq!(
+                verdicts.contains(&LinearizabilityVerdict::Yes),
+                well,
+                "{verdicts:?} {:?}\n{history}",
+                self.twice
+            );
         }
 
         /// Plays random calls and responses. Returns whether they were linearizable, or `None` if the online
@@ -241,19 +253,19 @@ mod tests {
                     }
                     6 => {
                         let which = self.call(0);
-                        self.frontier.let_loose(self.asked(which));
+                        self.frontier.call_without_reply(self.asked(which));
                     }
                     7 if !open.is_empty() => {
                         let at = self.below(open.len() as u64) as usize;
-                        self.frontier.lose_sight(open.remove(at) as u64);
+                        self.frontier.abandon(open.remove(at) as u64);
                     }
                     8 if !open.is_empty() && self.twice.is_none() => {
                         // A retry appears in the history as an unanswered copy.
                         let which = open[self.below(open.len() as u64) as usize];
                         self.twice = Some((which, self.history.len()));
-                        let again = Operation { call_us: self.now_us, ..self.history[which].clone() };
+                        let again = HistoryOperation { call_us: self.now_us, ..self.history[which].clone() };
                         self.history.push(again);
-                        if !model::only_reads(&self.history[which].op) {
+                        if !sequential_model::only_reads(&self.history[which].op) {
                             self.frontier.call_again(which as u64);
                         }
                     }
@@ -262,14 +274,14 @@ mod tests {
                         let which = open.remove(at);
                         let output = self.answer(which);
                         let at_us = self.now_us;
-                        let shows = self.frontier.done(which as u64, &output, at_us);
-                        self.history[which].done = Some(Done { at_us, answer: output.into() });
+                        let shows = self.frontier.complete(which as u64, &output, at_us);
+                        self.history[which].done = Some(OperationReturn { at_us, answer: output.into() });
                         // After one undecided response, the online checker may miss violations.
-                        sure &= shows != Shows::Nothing;
-                        if sure || matches!(shows, Shows::Wrong(_)) {
-                            self.agrees(shows == Shows::Fits);
+                        sure &= shows != ResponseVerdict::Undecided;
+                        if sure || matches!(shows, ResponseVerdict::Wrong(_)) {
+                            self.agrees(shows == ResponseVerdict::Consistent);
                         }
-                        if matches!(shows, Shows::Wrong(_)) {
+                        if matches!(shows, ResponseVerdict::Wrong(_)) {
                             return Some(false);
                         }
                     }
@@ -280,10 +292,10 @@ mod tests {
         }
     }
 
-    fn both(seed: u64, known: bool) -> Both {
-        Both {
+    fn both(seed: u64, known: bool) -> DifferentialTest {
+        DifferentialTest {
             dice: Xoshiro256PlusPlus::seed_from_u64(seed),
-            frontier: Frontier::new(known),
+            frontier: OnlineKeyChecker::new(known),
             history: Vec::new(),
             state: None,
             twice: None,
@@ -308,46 +320,52 @@ mod tests {
         assert!(wrong > 200, "{wrong} of 4000 are wrong");
     }
 
-    fn put(frontier: &mut Frontier, id: u64, value: &str) -> Shows {
+    fn put(frontier: &mut OnlineKeyChecker, id: u64, value: &str) -> ResponseVerdict {
         let op = Op::Put { key: "x".into(), value: value.into() };
-        frontier.call(Arc::new(Asked { id, client: 1, op, call_us: id, event: EventId(id) }));
-        frontier.done(id, &Output::Done, id)
+        frontier.call(Arc::new(InvokedOperation { id, client: 1, op, call_us: id, event: EventId(id) }));
+        frontier.complete(id, &KvOutput::Done, id)
     }
 
-    fn get(frontier: &mut Frontier, id: u64, value: &str) -> Shows {
+    fn get(frontier: &mut OnlineKeyChecker, id: u64, value: &str) -> ResponseVerdict {
         let op = Op::Get { key: "x".into() };
-        frontier.call(Arc::new(Asked { id, client: 1, op, call_us: id, event: EventId(id) }));
-        frontier.done(id, &Output::Value(Some(value.into())), id)
+        frontier.call(Arc::new(InvokedOperation { id, client: 1, op, call_us: id, event: EventId(id) }));
+        frontier.complete(id, &KvOutput::Value(Some(value.into())), id)
     }
 
-    fn append_loose(frontier: &mut Frontier, id: u64) {
+    fn append_loose(frontier: &mut OnlineKeyChecker, id: u64) {
         let op = Op::Append { key: "x".into(), value: id.to_string() };
-        frontier.let_loose(Arc::new(Asked { id, client: 0, op, call_us: id, event: EventId(id) }));
+        frontier.call_without_reply(Arc::new(InvokedOperation {
+            id,
+            client: 0,
+            op,
+            call_us: id,
+            event: EventId(id),
+        }));
     }
 
     #[test]
     fn where_too_much_is_possible_nothing_is_claimed_until_it_is_clear_again() {
-        let mut frontier = Frontier::new(true);
+        let mut frontier = OnlineKeyChecker::new(true);
         (0..7).for_each(|id| append_loose(&mut frontier, id));
         // Seven unanswered appends have more orders than the checker explores.
         let op = Op::Append { key: "x".into(), value: "!".into() };
-        frontier.call(Arc::new(Asked { id: 9, client: 1, op, call_us: 9, event: EventId(9) }));
-        assert_eq!(frontier.done(9, &Output::Done, 9), Shows::Nothing);
-        assert_eq!(get(&mut frontier, 10, "what?"), Shows::Nothing);
+        frontier.call(Arc::new(InvokedOperation { id: 9, client: 1, op, call_us: 9, event: EventId(9) }));
+        assert_eq!(frontier.complete(9, &KvOutput::Done, 9), ResponseVerdict::Undecided);
+        assert_eq!(get(&mut frontier, 10, "what?"), ResponseVerdict::Undecided);
         // The read has revealed the value, and the unanswered appends may still follow.
-        assert_eq!(get(&mut frontier, 11, "what?3"), Shows::Fits);
-        assert_eq!(put(&mut frontier, 12, "a"), Shows::Fits);
-        assert_eq!(get(&mut frontier, 13, "a052"), Shows::Fits);
-        assert!(matches!(get(&mut frontier, 14, "a0522"), Shows::Wrong(_)));
+        assert_eq!(get(&mut frontier, 11, "what?3"), ResponseVerdict::Consistent);
+        assert_eq!(put(&mut frontier, 12, "a"), ResponseVerdict::Consistent);
+        assert_eq!(get(&mut frontier, 13, "a052"), ResponseVerdict::Consistent);
+        assert!(matches!(get(&mut frontier, 14, "a0522"), ResponseVerdict::Wrong(_)));
     }
 
     #[test]
     fn with_too_many_loose_ends_a_key_is_given_up() {
-        let mut frontier = Frontier::new(true);
+        let mut frontier = OnlineKeyChecker::new(true);
         (0..128).for_each(|id| append_loose(&mut frontier, id));
-        assert_eq!(put(&mut frontier, 200, "a"), Shows::Fits, "it says itself what there is");
+        assert_eq!(put(&mut frontier, 200, "a"), ResponseVerdict::Consistent, "it says itself what there is");
         append_loose(&mut frontier, 201);
-        assert_eq!(put(&mut frontier, 202, "a"), Shows::Nothing);
-        assert_eq!(get(&mut frontier, 203, "b"), Shows::Nothing);
+        assert_eq!(put(&mut frontier, 202, "a"), ResponseVerdict::Undecided);
+        assert_eq!(get(&mut frontier, 203, "b"), ResponseVerdict::Undecided);
     }
 }

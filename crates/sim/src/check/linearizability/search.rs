@@ -22,7 +22,7 @@
 //! a chain, only an append can still need one: a read has gone first, and an increment or a compare-and-set
 //! leaves the same value either way. Equivalent unanswered operations are used in order of their calls.
 //!
-//! **Only an overwrite leaves a value that is never observed** ([`State::Other`]). If an operation that needs
+//! **Only an overwrite leaves a value that is never observed** ([`InternedValue::Other`]). If an operation that needs
 //! another value returns before any overwrite is called, there is no σ. And no chain before an append ends in
 //! such a value, unless an operation compares or increments it: up to the next overwrite, σ is valid for any
 //! value.
@@ -30,13 +30,13 @@
 //! **A position is skipped if it was visited with a subset of the unanswered operations used.** σ would have
 //! been found from there.
 
-use super::problem::{Effect, Entry, Need, Problem};
-use super::seen::{Seen, Visit, push_number};
-use super::texts::State;
+use super::search_input::{CallReturnNode, KeySearchInput, OperationEffect, OperationPrecondition};
+use super::value_interning::InternedValue;
+use super::visited_set::{VisitOutcome, VisitedPositions, push_varint};
 
 /// The outcome of running the search for one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum LinearizationOutcome {
     /// A valid order exists.
     Order,
     /// No valid order exists.
@@ -50,34 +50,34 @@ pub(super) enum Found {
 /// The next operation of an order: an answered one, or an unanswered one of `class` that prepares the
 /// answered operation `target`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Move {
+enum LinearizationMove {
     Answered(u32),
-    Loose { class: u32, target: u32 },
+    Unanswered { class: u32, target: u32 },
 }
 
 /// A move, with the search's previous state for undoing it.
 #[derive(Clone, Copy, Debug)]
-struct Step {
-    put: Move,
-    state: State,
+struct LinearizationStep {
+    put: LinearizationMove,
+    state: InternedValue,
     target: Option<u32>,
     first: u32,
 }
 
 /// A position with untried moves, to which the search can backtrack.
 #[derive(Debug)]
-struct Fork {
+struct BacktrackPoint {
     /// The length of the order at this position.
     ordered: u32,
     /// The move to try next. `cursor` yields the ones after it.
-    next: Move,
-    cursor: Cursor,
+    next: LinearizationMove,
+    cursor: MoveCursor,
 }
 
 /// The state of an iteration over a position's possible moves.
 #[derive(Clone, Copy, Debug)]
-struct Cursor {
-    pass: Pass,
+struct MoveCursor {
+    pass: MoveScanPhase,
     /// The current node in the list of calls and returns.
     at: usize,
     /// The number of classes of unanswered operations already tried for the current target.
@@ -86,23 +86,23 @@ struct Cursor {
 
 /// The groups of moves, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Pass {
+enum MoveScanPhase {
     /// Answered operations whose resulting value some operation may observe.
     Useful,
     /// The remaining answered operations.
     Other,
     /// Unanswered operations.
-    Loose,
+    Unanswered,
     Over,
 }
 
 /// A resumable search for a linearization of one key's operations.
 #[derive(Debug)]
-pub(super) struct Search<'a> {
-    problem: Problem<'a>,
-    list: List,
-    seen: Seen,
-    state: State,
+pub(super) struct LinearizationSearch<'a> {
+    problem: KeySearchInput<'a>,
+    list: CallReturnList,
+    seen: VisitedPositions,
+    state: InternedValue,
     /// The answered operation that the current chain of unanswered ones prepares.
     target: Option<u32>,
     /// The earliest-returning answered operation that is not ordered yet.
@@ -113,36 +113,36 @@ pub(super) struct Search<'a> {
     /// multiset.
     used: Vec<u32>,
     used_classes: Vec<u32>,
-    order: Vec<Step>,
-    forks: Vec<Fork>,
-    longest: Longest,
+    order: Vec<LinearizationStep>,
+    forks: Vec<BacktrackPoint>,
+    longest: LongestLinearization,
     /// Reusable buffers for encoding the current position.
     place: (Vec<u8>, Vec<u8>),
 }
 
 /// The longest order so far: that with the most answered operations.
 #[derive(Debug, Default)]
-struct Longest {
+struct LongestLinearization {
     answered: usize,
-    order: Vec<Move>,
+    order: Vec<LinearizationMove>,
     /// The length of the prefix that this order shares with the current one.
     common: usize,
 }
 
-impl<'a> Search<'a> {
-    pub(super) fn new(problem: Problem<'a>) -> Search<'a> {
-        Search {
-            list: List::of(&problem.in_time),
-            seen: Seen::new(!problem.loose.is_empty()),
-            state: State::Absent,
+impl<'a> LinearizationSearch<'a> {
+    pub(super) fn new(problem: KeySearchInput<'a>) -> LinearizationSearch<'a> {
+        LinearizationSearch {
+            list: CallReturnList::of(&problem.in_time),
+            seen: VisitedPositions::new(!problem.unanswered.is_empty()),
+            state: InternedValue::Absent,
             target: None,
             first: 0,
             early: Vec::new(),
-            used: vec![0; problem.loose.len()],
+            used: vec![0; problem.unanswered.len()],
             used_classes: Vec::new(),
             order: Vec::new(),
             forks: Vec::new(),
-            longest: Longest::default(),
+            longest: LongestLinearization::default(),
             place: Default::default(),
             problem,
         }
@@ -152,25 +152,26 @@ impl<'a> Search<'a> {
     pub(super) fn bytes(&self) -> u64 {
         // Allow for one more push, which may double the capacity.
         let forks = self.forks.capacity().max(2 * self.forks.len() + 8);
-        self.seen.bytes() + self.problem.texts.bytes() + (forks * size_of::<Fork>()) as u64
+        self.seen.bytes() + self.problem.texts.bytes() + (forks * size_of::<BacktrackPoint>()) as u64
     }
 
     /// Continues for at most `steps` steps, which it counts down, and in at most `bytes_max` bytes of memory.
-    pub(super) fn run(&mut self, steps: &mut u64, bytes_max: u64) -> Found {
+    pub(super) fn run(&mut self, steps: &mut u64, bytes_max: u64) -> LinearizationOutcome {
         while *steps > 0 {
             if self.bytes() > bytes_max {
-                return Found::OutOfMemory;
+                return LinearizationOutcome::OutOfMemory;
             }
 
             let before = self.order.len();
-            self.put_what_reads();
-            let found = if self.is_over() { Some(Found::Order) } else { self.go_on(bytes_max) };
+            self.linearize_reads();
+            let found =
+                if self.is_over() { Some(LinearizationOutcome::Order) } else { self.advance(bytes_max) };
             *steps = steps.saturating_sub(1 + (self.order.len().saturating_sub(before)) as u64);
             if let Some(found) = found {
                 return found;
             }
         }
-        Found::OutOfSteps
+        LinearizationOutcome::OutOfSteps
     }
 
     fn is_over(&self) -> bool {
@@ -178,70 +179,72 @@ impl<'a> Search<'a> {
     }
 
     /// Extends the order by one operation, or backtracks. Returns `Some` if the search must stop.
-    fn go_on(&mut self, bytes_max: u64) -> Option<Found> {
+    fn advance(&mut self, bytes_max: u64) -> Option<LinearizationOutcome> {
         let mut cursor = self.start();
-        let next = if self.is_lost() { None } else { self.next(&mut cursor) };
-        let Some(next) = next else { return self.go_back() };
+        let next = if self.is_dead_end() { None } else { self.next(&mut cursor) };
+        let Some(next) = next else { return self.backtrack() };
 
         if let Some(other) = self.next(&mut cursor) {
             match self.visit(bytes_max) {
-                Visit::Known => return self.go_back(),
-                Visit::Full => return Some(Found::OutOfMemory),
-                Visit::New => {}
+                VisitOutcome::Known => return self.backtrack(),
+                VisitOutcome::Full => return Some(LinearizationOutcome::OutOfMemory),
+                VisitOutcome::New => {}
             }
-            self.forks.push(Fork { ordered: self.order.len() as u32, next: other, cursor });
+            self.forks.push(BacktrackPoint { ordered: self.order.len() as u32, next: other, cursor });
         }
 
-        self.put(next);
+        self.apply_move(next);
         None
     }
 
-    fn go_back(&mut self) -> Option<Found> {
+    fn backtrack(&mut self) -> Option<LinearizationOutcome> {
         self.note_longest();
-        let Some(Fork { ordered, next, mut cursor }) = self.forks.pop() else { return Some(Found::NoOrder) };
+        let Some(BacktrackPoint { ordered, next, mut cursor }) = self.forks.pop() else {
+            return Some(LinearizationOutcome::NoOrder);
+        };
         while self.order.len() > ordered as usize {
-            self.take_back();
+            self.undo_move();
         }
 
         if let Some(other) = self.next(&mut cursor) {
-            self.forks.push(Fork { ordered, next: other, cursor });
+            self.forks.push(BacktrackPoint { ordered, next: other, cursor });
         }
-        self.put(next);
+        self.apply_move(next);
         None
     }
 
     /// Looks up the current position in the visited set, and records it.
-    fn visit(&mut self, bytes_max: u64) -> Visit {
+    fn visit(&mut self, bytes_max: u64) -> VisitOutcome {
         // Reserve memory for one more backtrack point, which `bytes` counts twice.
-        let besides = self.bytes() - self.seen.bytes() + 2 * size_of::<Fork>() as u64;
+        let besides = self.bytes() - self.seen.bytes() + 2 * size_of::<BacktrackPoint>() as u64;
         let (place, used) = &mut self.place;
         place.clear();
         used.clear();
 
         let state = match self.state {
-            State::Absent => [Some(0), None, None],
-            State::Other => [Some(1), None, None],
-            State::Digits(number) => [Some(2), Some(number), None],
-            State::Begun { first, bytes } => [Some(3), Some(first), Some(bytes)],
+            InternedValue::Absent => [Some(0), None, None],
+            InternedValue::Other => [Some(1), None, None],
+            InternedValue::Digits(number) => [Some(2), Some(number), None],
+            InternedValue::Prefix { first, bytes } => [Some(3), Some(first), Some(bytes)],
         };
         let target = self.target.map_or(0, |target| target + 1);
         let early = self.early.iter().map(|early| early - self.first);
         let numbers = state.into_iter().flatten().chain([target, self.first]).chain(early);
-        numbers.for_each(|number| push_number(place, number));
-        self.used_classes.iter().for_each(|class| push_number(used, *class));
+        numbers.for_each(|number| push_varint(place, number));
+        self.used_classes.iter().for_each(|class| push_varint(used, *class));
         self.seen.visit(place, used, bytes_max.saturating_sub(besides))
     }
 
     /// Appends an operation to the order.
-    fn put(&mut self, put: Move) {
+    fn apply_move(&mut self, put: LinearizationMove) {
         let (state, target, first) = (self.state, self.target, self.first);
-        self.order.push(Step { put, state, target, first });
+        self.order.push(LinearizationStep { put, state, target, first });
 
         match put {
-            Move::Answered(number) => {
+            LinearizationMove::Answered(number) => {
                 self.state = self.problem.after(self.problem.answered[number as usize].effect, state);
                 self.target = None;
-                self.list.lift(number);
+                self.list.unlink(number);
                 if number != first {
                     let at = self.early.partition_point(|other| *other < number);
                     self.early.insert(at, number);
@@ -253,8 +256,8 @@ impl<'a> Search<'a> {
                 self.early.drain(..follow);
                 self.first = first + 1 + follow as u32;
             }
-            Move::Loose { class, target } => {
-                self.state = self.problem.after(self.problem.loose[class as usize].effect, state);
+            LinearizationMove::Unanswered { class, target } => {
+                self.state = self.problem.after(self.problem.unanswered[class as usize].effect, state);
                 self.target = Some(target);
                 self.used[class as usize] += 1;
                 let at = self.used_classes.partition_point(|other| *other < class);
@@ -263,18 +266,18 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn take_back(&mut self) {
-        let Some(Step { put, state, target, first }) = self.order.pop() else { return };
+    fn undo_move(&mut self) {
+        let Some(LinearizationStep { put, state, target, first }) = self.order.pop() else { return };
         match put {
-            Move::Answered(number) => {
-                self.list.put_back(number);
+            LinearizationMove::Answered(number) => {
+                self.list.relink(number);
                 if number == first {
                     self.early.splice(..0, first + 1..self.first);
                 } else if let Ok(at) = self.early.binary_search(&number) {
                     self.early.remove(at);
                 }
             }
-            Move::Loose { class, .. } => {
+            LinearizationMove::Unanswered { class, .. } => {
                 self.used[class as usize] -= 1;
                 if let Ok(at) = self.used_classes.binary_search(&class) {
                     self.used_classes.remove(at);
@@ -288,7 +291,7 @@ impl<'a> Search<'a> {
 
     /// Orders every available read that matches the current value. Reads change nothing, so one pass is
     /// enough.
-    fn put_what_reads(&mut self) {
+    fn linearize_reads(&mut self) {
         if self.target.is_some() {
             return;
         }
@@ -296,14 +299,16 @@ impl<'a> Search<'a> {
         let mut at = self.list.first();
         loop {
             match self.list.entry(at) {
-                Some(Entry::Call(number)) => {
+                Some(CallReturnNode::Call(number)) => {
                     let operation = &self.problem.answered[number as usize];
-                    if operation.effect == Effect::Read && self.problem.fits(operation.need, self.state) {
-                        self.put(Move::Answered(number));
+                    if operation.effect == OperationEffect::Read
+                        && self.problem.fits(operation.need, self.state)
+                    {
+                        self.apply_move(LinearizationMove::Answered(number));
                     }
                 }
                 // A node that was just unlinked may still point to its own return.
-                Some(Entry::Return(number)) if self.is_done(number) => {}
+                Some(CallReturnNode::Return(number)) if self.is_done(number) => {}
                 _ => return,
             }
             at = self.list.after(at);
@@ -321,12 +326,12 @@ impl<'a> Search<'a> {
 
     // Generating moves.
 
-    fn start(&self) -> Cursor {
-        Cursor { pass: Pass::Useful, at: self.list.first(), nth: 0 }
+    fn start(&self) -> MoveCursor {
+        MoveCursor { pass: MoveScanPhase::Useful, at: self.list.first(), nth: 0 }
     }
 
     /// Returns the next untried move from the current position.
-    fn next(&mut self, cursor: &mut Cursor) -> Option<Move> {
+    fn next(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
         match self.target {
             Some(target) => self.next_in_chain(target, cursor),
             None => self.next_answered(cursor).or_else(|| self.next_chain(cursor)),
@@ -334,55 +339,60 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the chain's target if it is valid now, or else another unanswered operation.
-    fn next_in_chain(&mut self, target: u32, cursor: &mut Cursor) -> Option<Move> {
-        if cursor.pass == Pass::Useful {
+    fn next_in_chain(&mut self, target: u32, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
+        if cursor.pass == MoveScanPhase::Useful {
             let operation = &self.problem.answered[target as usize];
             let (effect, need) = (operation.effect, operation.need);
             let fits = self.problem.fits(need, self.state);
-            let done = fits && need != Need::Anything;
-            cursor.pass = if done { Pass::Over } else { Pass::Loose };
+            let done = fits && need != OperationPrecondition::Anything;
+            cursor.pass = if done { MoveScanPhase::Over } else { MoveScanPhase::Unanswered };
 
             let useful = self.problem.kinds.other_is_useful
-                || need != Need::Anything
-                || self.problem.after(effect, self.state) != State::Other;
+                || need != OperationPrecondition::Anything
+                || self.problem.after(effect, self.state) != InternedValue::Other;
             if fits && useful {
-                return Some(Move::Answered(target));
+                return Some(LinearizationMove::Answered(target));
             }
         }
 
-        if cursor.pass == Pass::Over {
+        if cursor.pass == MoveScanPhase::Over {
             return None;
         }
-        self.next_loose(target, &mut cursor.nth)
+        self.next_unanswered(target, &mut cursor.nth)
     }
 
-    fn next_answered(&mut self, cursor: &mut Cursor) -> Option<Move> {
-        while matches!(cursor.pass, Pass::Useful | Pass::Other) {
-            while let Some(Entry::Call(number)) = self.list.entry(cursor.at) {
+    fn next_answered(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
+        while matches!(cursor.pass, MoveScanPhase::Useful | MoveScanPhase::Other) {
+            while let Some(CallReturnNode::Call(number)) = self.list.entry(cursor.at) {
                 cursor.at = self.list.after(cursor.at);
-                if self.leads_on(number, cursor.pass) {
-                    return Some(Move::Answered(number));
+                if self.is_tried_in(number, cursor.pass) {
+                    return Some(LinearizationMove::Answered(number));
                 }
             }
             cursor.at = self.list.first();
-            cursor.pass = if cursor.pass == Pass::Useful { Pass::Other } else { Pass::Loose };
+            cursor.pass = if cursor.pass == MoveScanPhase::Useful {
+                MoveScanPhase::Other
+            } else {
+                MoveScanPhase::Unanswered
+            };
         }
         None
     }
 
     /// Whether answered operation `number` is a valid move that belongs to `pass`.
-    fn leads_on(&mut self, number: u32, pass: Pass) -> bool {
+    fn is_tried_in(&mut self, number: u32, pass: MoveScanPhase) -> bool {
         let operation = &self.problem.answered[number as usize];
         let effect = operation.effect;
-        if effect == Effect::Read || !self.problem.fits(operation.need, self.state) {
+        if effect == OperationEffect::Read || !self.problem.fits(operation.need, self.state) {
             return false;
         }
         let after = self.problem.after(effect, self.state);
-        (after == State::Other) == (pass == Pass::Other) && !self.has_one_alike(number)
+        (after == InternedValue::Other) == (pass == MoveScanPhase::Other)
+            && !self.has_earlier_equivalent(number)
     }
 
     /// Whether an equivalent operation that returns earlier could be ordered now.
-    fn has_one_alike(&self, number: u32) -> bool {
+    fn has_earlier_equivalent(&self, number: u32) -> bool {
         let alike = |number: &u32| self.problem.answered[*number as usize].alike;
         let latest = self.latest();
         std::iter::successors(alike(&number), alike)
@@ -391,17 +401,17 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the next unanswered operation that can start a chain before an answered one.
-    fn next_chain(&mut self, cursor: &mut Cursor) -> Option<Move> {
-        if self.problem.loose.is_empty() {
+    fn next_chain(&mut self, cursor: &mut MoveCursor) -> Option<LinearizationMove> {
+        if self.problem.unanswered.is_empty() {
             return None;
         }
 
-        while let Some(Entry::Call(number)) = self.list.entry(cursor.at) {
+        while let Some(CallReturnNode::Call(number)) = self.list.entry(cursor.at) {
             let operation = &self.problem.answered[number as usize];
-            let appends = matches!(operation.effect, Effect::Append(_));
+            let appends = matches!(operation.effect, OperationEffect::Append(_));
             let fits = self.problem.fits(operation.need, self.state);
-            if (appends || !fits) && !self.has_one_alike(number) {
-                let next = self.next_loose(number, &mut cursor.nth);
+            if (appends || !fits) && !self.has_earlier_equivalent(number) {
+                let next = self.next_unanswered(number, &mut cursor.nth);
                 if next.is_some() {
                     return next;
                 }
@@ -413,105 +423,113 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the next unanswered operation that may help to make `target` valid.
-    fn next_loose(&mut self, target: u32, nth: &mut u32) -> Option<Move> {
+    fn next_unanswered(&mut self, target: u32, nth: &mut u32) -> Option<LinearizationMove> {
         let kinds = self.problem.kinds;
         let need = self.problem.answered[target as usize].need;
-        let more = kinds.loose_appends || kinds.loose_swaps || kinds.loose_increments;
+        let more = kinds.unanswered_appends || kinds.unanswered_swaps || kinds.unanswered_increments;
 
-        if let Need::Exactly(wanted) = need
+        if let OperationPrecondition::Exactly(wanted) = need
             && !more
         {
             // Only a direct write of the wanted value can help, so look it up.
-            let made = self.problem.makes.get(&wanted).map_or(&[][..], Vec::as_slice);
-            let class = made.iter().skip(*nth as usize).position(|class| self.is_at_hand(*class))?;
+            let made = self.problem.writers_by_result.get(&wanted).map_or(&[][..], Vec::as_slice);
+            let class = made.iter().skip(*nth as usize).position(|class| self.is_available(*class))?;
             let class = made[*nth as usize + class];
             *nth = made.len() as u32;
-            return (self.target.is_none()).then_some(Move::Loose { class, target });
+            return (self.target.is_none()).then_some(LinearizationMove::Unanswered { class, target });
         }
 
         // If only appends can follow, the value must stay a prefix of the wanted one.
         let appended = match need {
-            Need::Exactly(wanted) if !kinds.loose_swaps && !kinds.loose_increments => Some(wanted),
+            OperationPrecondition::Exactly(wanted)
+                if !kinds.unanswered_swaps && !kinds.unanswered_increments =>
+            {
+                Some(wanted)
+            }
             _ => None,
         };
 
-        while (*nth as usize) < self.problem.loose.len() {
+        while (*nth as usize) < self.problem.unanswered.len() {
             let class = *nth;
             *nth += 1;
-            let effect = self.problem.loose[class as usize].effect;
-            let overwrites = matches!(effect, Effect::Write(_));
-            if !self.is_at_hand(class) || overwrites && self.target.is_some() {
+            let effect = self.problem.unanswered[class as usize].effect;
+            let overwrites = matches!(effect, OperationEffect::Write(_));
+            if !self.is_available(class) || overwrites && self.target.is_some() {
                 continue;
             }
-            if let (Some(wanted), Effect::Append(word)) = (appended, effect)
-                && !self.problem.texts.goes_on(self.state, wanted, word)
+            if let (Some(wanted), OperationEffect::Append(word)) = (appended, effect)
+                && !self.problem.texts.is_prefix_after_append(self.state, wanted, word)
             {
                 continue;
             }
 
             let after = self.problem.after(effect, self.state);
             if after != self.state && self.may_lead_to(after, target) {
-                return Some(Move::Loose { class, target });
+                return Some(LinearizationMove::Unanswered { class, target });
             }
         }
         None
     }
 
     /// Whether `class` has an unused operation that was called early enough.
-    fn is_at_hand(&self, class: u32) -> bool {
+    fn is_available(&self, class: u32) -> bool {
         let used = self.used[class as usize] as usize;
-        let calls = &self.problem.loose[class as usize].calls;
+        let calls = &self.problem.unanswered[class as usize].calls;
         calls.get(used).is_some_and(|(call, _)| *call < self.latest())
     }
 
     /// Whether `target` could become valid from `state`, possibly after more unanswered operations.
-    fn may_lead_to(&mut self, state: State, target: u32) -> bool {
+    fn may_lead_to(&mut self, state: InternedValue, target: u32) -> bool {
         let kinds = self.problem.kinds;
         let (effect, need) = {
             let operation = &self.problem.answered[target as usize];
             (operation.effect, operation.need)
         };
-        let swaps = kinds.loose_swaps && state != State::Other;
+        let swaps = kinds.unanswered_swaps && state != InternedValue::Other;
 
         match need {
-            Need::Impossible => false,
-            Need::Not(_) => true,
-            Need::Exactly(wanted) => {
+            OperationPrecondition::Impossible => false,
+            OperationPrecondition::Not(_) => true,
+            OperationPrecondition::Exactly(wanted) => {
                 state == wanted
-                    || kinds.loose_increments
+                    || kinds.unanswered_increments
                     || swaps
-                    || kinds.loose_appends && self.problem.texts.begins(state, wanted)
+                    || kinds.unanswered_appends && self.problem.texts.is_prefix_of(state, wanted)
             }
-            Need::Number(_) => {
-                kinds.loose_increments || kinds.loose_appends || swaps || self.problem.fits(need, state)
+            OperationPrecondition::Number(_) => {
+                kinds.unanswered_increments
+                    || kinds.unanswered_appends
+                    || swaps
+                    || self.problem.fits(need, state)
             }
-            Need::Anything if kinds.other_is_useful => true,
-            Need::Anything => {
-                let more = kinds.loose_appends || kinds.loose_swaps;
-                state != State::Other && (more || self.problem.after(effect, state) != State::Other)
+            OperationPrecondition::Anything if kinds.other_is_useful => true,
+            OperationPrecondition::Anything => {
+                let more = kinds.unanswered_appends || kinds.unanswered_swaps;
+                state != InternedValue::Other
+                    && (more || self.problem.after(effect, state) != InternedValue::Other)
             }
         }
     }
 
     /// Whether the current value is never observed, and an operation that needs another value returns before
     /// any overwrite is called.
-    fn is_lost(&self) -> bool {
-        if self.state != State::Other || self.target.is_some() {
+    fn is_dead_end(&self) -> bool {
+        if self.state != InternedValue::Other || self.target.is_some() {
             return false;
         }
 
         let mut at = self.list.first();
         while let Some(entry) = self.list.entry(at) {
             match entry {
-                Entry::Call(number) => {
+                CallReturnNode::Call(number) => {
                     let operation = &self.problem.answered[number as usize];
-                    if operation.overwrites() || matches!(operation.need, Need::Number(_)) {
+                    if operation.overwrites() || matches!(operation.need, OperationPrecondition::Number(_)) {
                         return false;
                     }
                 }
-                Entry::Return(number) => {
+                CallReturnNode::Return(number) => {
                     let operation = &self.problem.answered[number as usize];
-                    if !self.problem.fits(operation.need, State::Other) {
+                    if !self.problem.fits(operation.need, InternedValue::Other) {
                         return !self.can_be_overwritten_before(operation.ret);
                     }
                 }
@@ -522,12 +540,12 @@ impl<'a> Search<'a> {
     }
 
     fn can_be_overwritten_before(&self, ret: u32) -> bool {
-        let mut classes = self.problem.loose.iter().zip(&self.used);
+        let mut classes = self.problem.unanswered.iter().zip(&self.used);
         classes.any(|(class, used)| {
             let way_out = match class.effect {
-                Effect::Write(after) => after != State::Other,
-                Effect::Increment => true,
-                Effect::Read | Effect::Append(_) | Effect::Swap(..) => false,
+                OperationEffect::Write(after) => after != InternedValue::Other,
+                OperationEffect::Increment => true,
+                OperationEffect::Read | OperationEffect::Append(_) | OperationEffect::Swap(..) => false,
             };
             way_out && class.calls.get(*used as usize).is_some_and(|(call, _)| *call < ret)
         })
@@ -542,7 +560,7 @@ impl<'a> Search<'a> {
         }
 
         // Drop trailing unanswered operations, which explain no response.
-        let is_answered = |step: &Step| matches!(step.put, Move::Answered(_));
+        let is_answered = |step: &LinearizationStep| matches!(step.put, LinearizationMove::Answered(_));
         let length = self.order.iter().rposition(is_answered).map_or(0, |last| last + 1);
         let common = self.longest.common.min(length);
         self.longest.order.truncate(common);
@@ -553,13 +571,13 @@ impl<'a> Search<'a> {
 
     /// Returns the current order, as indexes among the key's operations.
     pub(super) fn found(&self) -> Vec<u32> {
-        let mut used = vec![0; self.problem.loose.len()];
-        let number = |step: &Step| match step.put {
-            Move::Answered(number) => self.problem.answered[number as usize].which,
-            Move::Loose { class, .. } => {
+        let mut used = vec![0; self.problem.unanswered.len()];
+        let number = |step: &LinearizationStep| match step.put {
+            LinearizationMove::Answered(number) => self.problem.answered[number as usize].which,
+            LinearizationMove::Unanswered { class, .. } => {
                 let nth = &mut used[class as usize];
                 *nth += 1;
-                self.problem.loose[class as usize].calls[*nth - 1].1
+                self.problem.unanswered[class as usize].calls[*nth - 1].1
             }
         };
         self.order.iter().map(number).collect()
@@ -570,21 +588,21 @@ impl<'a> Search<'a> {
     pub(super) fn longest(mut self) -> (Vec<u32>, Vec<u32>) {
         self.note_longest();
         while !self.order.is_empty() {
-            self.take_back();
+            self.undo_move();
         }
         for put in std::mem::take(&mut self.longest.order) {
-            self.put(put);
+            self.apply_move(put);
         }
 
         // Pruning may have cut this order short, so extend it as far as possible.
         loop {
-            self.put_what_reads();
+            self.linearize_reads();
             if self.is_over() {
                 break;
             }
             let mut cursor = self.start();
             let Some(next) = self.next_answered(&mut cursor) else { break };
-            self.put(next);
+            self.apply_move(next);
         }
 
         let left = (self.first..).zip(&self.problem.answered[self.first as usize..]);
@@ -598,15 +616,15 @@ impl<'a> Search<'a> {
 /// A doubly linked list of the calls and returns not yet ordered, by time. Node 0 is the head; nodes 2n + 1
 /// and 2n + 2 are the call and return of operation n.
 #[derive(Debug)]
-struct List {
+struct CallReturnList {
     next: Vec<u32>,
     before: Vec<u32>,
 }
 
-impl List {
-    fn of(in_time: &[Entry]) -> List {
+impl CallReturnList {
+    fn of(in_time: &[CallReturnNode]) -> CallReturnList {
         let places = in_time.len() + 1;
-        let mut list = List { next: vec![0; places], before: vec![0; places] };
+        let mut list = CallReturnList { next: vec![0; places], before: vec![0; places] };
         let mut last = 0;
         for entry in in_time {
             let place = place(*entry);
@@ -625,16 +643,16 @@ impl List {
         self.next[place] as usize
     }
 
-    fn entry(&self, place: usize) -> Option<Entry> {
+    fn entry(&self, place: usize) -> Option<CallReturnNode> {
         match place {
             0 => None,
-            place if place % 2 == 1 => Some(Entry::Call(place as u32 / 2)),
-            place => Some(Entry::Return(place as u32 / 2 - 1)),
+            place if place % 2 == 1 => Some(CallReturnNode::Call(place as u32 / 2)),
+            place => Some(CallReturnNode::Return(place as u32 / 2 - 1)),
         }
     }
 
-    fn lift(&mut self, number: u32) {
-        for place in [place(Entry::Call(number)), place(Entry::Return(number))] {
+    fn unlink(&mut self, number: u32) {
+        for place in [place(CallReturnNode::Call(number)), place(CallReturnNode::Return(number))] {
             let (before, next) = (self.before[place], self.next[place]);
             (self.next[before as usize], self.before[next as usize]) = (next, before);
         }
@@ -642,17 +660,17 @@ impl List {
 
     /// Reinserts an operation. Operations must be reinserted in reverse order of removal, so that their links
     /// are still valid.
-    fn put_back(&mut self, number: u32) {
-        for place in [place(Entry::Return(number)), place(Entry::Call(number))] {
+    fn relink(&mut self, number: u32) {
+        for place in [place(CallReturnNode::Return(number)), place(CallReturnNode::Call(number))] {
             let (before, next) = (self.before[place], self.next[place]);
             (self.next[before as usize], self.before[next as usize]) = (place as u32, place as u32);
         }
     }
 }
 
-fn place(entry: Entry) -> usize {
+fn place(entry: CallReturnNode) -> usize {
     match entry {
-        Entry::Call(number) => 2 * number as usize + 1,
-        Entry::Return(number) => 2 * number as usize + 2,
+        CallReturnNode::Call(number) => 2 * number as usize + 1,
+        CallReturnNode::Return(number) => 2 * number as usize + 2,
     }
 }

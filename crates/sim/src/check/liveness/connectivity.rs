@@ -6,7 +6,7 @@ use crate::sim::{Endpoint, World};
 const SLOTS: usize = MAX_SERVERS as usize;
 
 /// Which servers can reach each other, with the links' reliability and latency.
-pub(super) struct Lines {
+pub(super) struct ConnectivityGraph {
     /// The servers that are up and not paused.
     pub(super) active: ServerSet,
     /// For each sender, the servers that it can reach.
@@ -19,12 +19,12 @@ pub(super) struct Lines {
     pub(super) fastest_us: u64,
 }
 
-impl Lines {
-    pub(super) fn of(world: &World) -> Lines {
+impl ConnectivityGraph {
+    pub(super) fn of(world: &World) -> ConnectivityGraph {
         let network = world.network();
         let running = world.servers().iter().filter(|server| server.is_active());
         let active: ServerSet = running.map(|server| server.node.id()).collect();
-        let mut lines = Lines {
+        let mut lines = ConnectivityGraph {
             active,
             hear: Default::default(),
             hear_all: Default::default(),
@@ -55,37 +55,37 @@ impl Lines {
     }
 
     /// Whether `a` and `b` can reach each other.
-    pub(super) fn talk(&self, a: ServerId, b: ServerId) -> bool {
+    pub(super) fn are_connected(&self, a: ServerId, b: ServerId) -> bool {
         a == b || self.hear[a.slot()].contains(b) && self.hear[b.slot()].contains(a)
     }
 
     /// Whether `a` and `b` can reach each other without loss.
-    pub(super) fn talk_well(&self, a: ServerId, b: ServerId) -> bool {
+    pub(super) fn are_reliably_connected(&self, a: ServerId, b: ServerId) -> bool {
         a == b || self.hear_all[a.slot()].contains(b) && self.hear_all[b.slot()].contains(a)
     }
 
     /// Calls `find` on each clique of at least `least` reliably connected servers, largest first, until it
     /// returns `Some`. Usually the whole cluster succeeds, and no smaller clique is built.
-    pub(super) fn find_in_sets<T>(&self, least: u32, find: impl Fn(ServerSet) -> Option<T>) -> Option<T> {
+    pub(super) fn find_in_cliques<T>(&self, least: u32, find: impl Fn(ServerSet) -> Option<T>) -> Option<T> {
         if self.active.len() < least {
             return None;
         }
 
-        let all = Some(self.active).filter(|all| self.hear_each_other(*all));
+        let all = Some(self.active).filter(|all| self.is_clique(*all));
         all.and_then(&find).or_else(|| {
-            let sets = self.all_sets();
+            let sets = self.all_cliques();
             let of_size = |size| sets.iter().filter(move |(count, _)| *count == size).map(|(_, set)| *set);
             (least..self.active.len()).rev().flat_map(of_size).find_map(find)
         })
     }
 
-    fn hear_each_other(&self, set: ServerSet) -> bool {
+    fn is_clique(&self, set: ServerSet) -> bool {
         set.iter().all(|id| set.minus([id].into_iter().collect()).minus(self.hear_all[id.slot()]).is_empty())
     }
 
     /// Returns all cliques of reliably connected servers with their sizes, in ascending order of their bit
     /// sets.
-    fn all_sets(&self) -> Vec<(u32, ServerSet)> {
+    fn all_cliques(&self) -> Vec<(u32, ServerSet)> {
         // Each server extends every earlier clique to whose members it is reliably connected.
         let mut sets = Vec::with_capacity(1 << self.active.len());
         sets.push((0, ServerSet::EMPTY));
@@ -103,7 +103,7 @@ impl Lines {
     }
 
     /// Returns the servers outside `set` that can reach it, directly or through others.
-    pub(super) fn heard_in(&self, set: ServerSet) -> ServerSet {
+    pub(super) fn outsiders_reaching(&self, set: ServerSet) -> ServerSet {
         let mut all = set;
         loop {
             let heard = |id: &ServerId| !self.hear[id.slot()].and(all).is_empty();
@@ -116,7 +116,7 @@ impl Lines {
     }
 
     /// Whether every working link within `set` is lossless.
-    pub(super) fn is_whole(&self, set: ServerSet) -> bool {
+    pub(super) fn is_lossless(&self, set: ServerSet) -> bool {
         set.iter().all(|id| self.hear[id.slot()].and(set).minus(self.hear_all[id.slot()]).is_empty())
     }
 

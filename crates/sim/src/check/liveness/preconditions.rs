@@ -17,9 +17,9 @@
 //! One server of the majority must also be able to win. While a learner is being promoted, there may be none:
 //! see `has_winner`.
 
-use super::connectivity::Lines;
+use super::connectivity::ConnectivityGraph;
 use crate::raft::{Configuration, MAX_SERVERS, ServerId, ServerSet, Term, Timer, TimerRange, quorum};
-use crate::sim::{Options, Server, World};
+use crate::sim::{Server, SimOptions, World};
 
 /// The number of consecutive split votes to allow for (§5.2). With nine servers, and timeouts that spread
 /// over several round trips, about one election in three fails.
@@ -27,7 +27,7 @@ const ELECTIONS: u64 = 20;
 
 /// Upper bounds on durations within a healthy majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Bounds {
+pub(super) struct LivenessTimeBounds {
     /// The time from a request to its reply, including a disk write on each side.
     pub(super) round_trip_us: u64,
     /// The time between two heartbeats.
@@ -36,35 +36,35 @@ pub(super) struct Bounds {
     pub(super) leader_us: u64,
 }
 
-impl Bounds {
+impl LivenessTimeBounds {
     /// Returns the bounds for `servers`, given their maximum latency. `None` if their disks or links are too
     /// slow to guarantee progress.
-    pub(super) fn among(world: &World, servers: ServerSet, latency_us: u64) -> Option<Bounds> {
+    pub(super) fn among(world: &World, servers: ServerSet, latency_us: u64) -> Option<LivenessTimeBounds> {
         let options = world.options();
         let fsync_us = fsync_us_max(world, servers)?;
         let round_trip_us = 2 * (latency_us + fsync_us);
-        if fsync_us > options.heartbeat_us || !leaves_room(options.election, round_trip_us) {
+        if fsync_us > options.heartbeat_us || !allows_elections(options.election, round_trip_us) {
             return None;
         }
 
-        let slowest = some(world, servers).min_by_key(|server| server.clock_ppm)?;
-        Some(Bounds {
+        let slowest = active_among(world, servers).min_by_key(|server| server.clock_ppm)?;
+        Some(LivenessTimeBounds {
             round_trip_us,
-            heartbeat_us: by_clock(slowest, options.heartbeat_us),
-            leader_us: ELECTIONS * (by_clock(slowest, options.election.max_us) + round_trip_us),
+            heartbeat_us: real_duration_us(slowest, options.heartbeat_us),
+            leader_us: ELECTIONS * (real_duration_us(slowest, options.election.max_us) + round_trip_us),
         })
     }
 }
 
 /// Whether the election timeout's minimum and spread both cover a round trip. Otherwise elections may fail
 /// for ever.
-fn leaves_room(TimerRange { min_us, max_us }: TimerRange, round_trip_us: u64) -> bool {
+fn allows_elections(TimerRange { min_us, max_us }: TimerRange, round_trip_us: u64) -> bool {
     max_us - min_us >= round_trip_us && min_us >= round_trip_us
 }
 
 /// A majority whose links, disks and clocks are good enough that it must elect a stable leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Promise {
+pub(super) struct HealthyMajority {
     /// Fully connected servers that are a majority in every relevant configuration.
     pub(super) majority: ServerSet,
     /// The outside servers whose messages reach the majority.
@@ -74,71 +74,79 @@ pub(super) struct Promise {
     /// Whether an outsider's election timeout is too short. Then an existing leader must stay, but no new one
     /// need be elected.
     hasty: bool,
-    pub(super) bounds: Bounds,
+    pub(super) bounds: LivenessTimeBounds,
 }
 
-impl Promise {
+impl HealthyMajority {
     /// Finds the largest healthy majority. `before` is the previous result, if there has been no action
     /// since.
-    pub(super) fn of(world: &World, before: Option<Promise>) -> Option<Promise> {
+    pub(super) fn find(world: &World, before: Option<HealthyMajority>) -> Option<HealthyMajority> {
         if world.is_manual() {
             return None;
         }
 
-        let lines = Lines::of(world);
-        let known = Known::of(world);
+        let lines = ConnectivityGraph::of(world);
+        let known = ActiveConfigurations::of(world);
         let least = known.least_majority()?;
 
         // Where even the fastest disk and the fastest link are too slow for an election, all others are, too.
         let disk_us = active(world).map(|server| fsync_us(world, server)).min()?;
         let round_trip_us = disk_us.saturating_add(lines.fastest_us).saturating_mul(2);
-        if least > 1 && !leaves_room(world.options().election, round_trip_us) {
+        if least > 1 && !allows_elections(world.options().election, round_trip_us) {
             return None;
         }
 
-        let promise = lines.find_in_sets(least, |set| {
+        let promise = lines.find_in_cliques(least, |set| {
             // Cheap test first: most cliques are not a majority even of their own configurations.
-            known.are_enough(set, set).then(|| Promise::to(set, &lines, &known, world)).flatten()
+            known
+                .are_enough(set, set)
+                .then(|| HealthyMajority::from_clique(set, &lines, &known, world))
+                .flatten()
         })?;
-        (!promise.hasty || before == Some(promise) || promise.is_led(world)).then_some(promise)
+        (!promise.hasty || before == Some(promise) || promise.has_stable_leader(world)).then_some(promise)
     }
 
-    fn to(majority: ServerSet, lines: &Lines, known: &Known, world: &World) -> Option<Promise> {
-        let Options { pre_vote, check_quorum, stickiness, .. } = *world.options();
+    fn from_clique(
+        majority: ServerSet,
+        lines: &ConnectivityGraph,
+        known: &ActiveConfigurations,
+        world: &World,
+    ) -> Option<HealthyMajority> {
+        let SimOptions { pre_vote, check_quorum, stickiness, .. } = *world.options();
         // Where every vote is needed, a second candidate is enough to spoil an election.
-        if some(world, majority).all(|server| server.node.needs_every_vote()) {
+        if active_among(world, majority).all(|server| server.node.needs_every_vote()) {
             return None;
         }
 
-        let heard = lines.heard_in(majority);
+        let heard = lines.outsiders_reaching(majority);
         let all = majority.or(heard);
         known.among(all).next()?;
-        if !known.are_enough(majority, all) || !stickiness && strangers(world, known, all) {
+        if !known.are_enough(majority, all) || !stickiness && has_non_member_candidate(world, known, all) {
             return None;
         }
 
         // Outsiders' links and disks matter only if outsiders can disrupt the majority.
         let alone = heard.is_empty() || pre_vote && check_quorum && stickiness;
         let among = if alone { majority } else { all };
-        if !lines.is_whole(among) {
+        if !lines.is_lossless(among) {
             return None;
         }
 
         let latency_us = lines.latency_us_max(among);
-        let bounds = Bounds::among(world, among, latency_us)?;
+        let bounds = LivenessTimeBounds::among(world, among, latency_us)?;
         let at_most_us = between_heartbeats_us(world, majority, latency_us)?;
-        let early = |server: &Server| by_clock(server, world.options().election.min_us) < at_most_us;
-        let asks = |server: &&Server| may_stand(server) && (!pre_vote || may_win(server, lines));
-        let hasty = some(world, heard).filter(asks).any(early);
+        let early = |server: &Server| real_duration_us(server, world.options().election.min_us) < at_most_us;
+        let asks = |server: &&Server| may_start_election(server) && (!pre_vote || may_win(server, lines));
+        let hasty = active_among(world, heard).filter(asks).any(early);
 
         let voters = known.among(all).fold(ServerSet::EMPTY, |all, one| all.or(one.all_voters()));
-        let promised = !some(world, majority).any(early) && has_winner(world, majority);
-        promised.then_some(Promise { majority, heard, voters, hasty, bounds })
+        let promised = !active_among(world, majority).any(early) && has_winner(world, majority);
+        promised.then_some(HealthyMajority { majority, heard, voters, hasty, bounds })
     }
 
     /// Whether the whole majority follows one of its members, and would vote for no other server.
-    fn is_led(&self, world: &World) -> bool {
-        let members = || some(world, self.majority);
+    fn has_stable_leader(&self, world: &World) -> bool {
+        let members = || active_among(world, self.majority);
         members().find(|server| server.node.is_leader()).is_some_and(|leader| {
             let node = &leader.node;
             let follows = |server: &Server| {
@@ -149,7 +157,7 @@ impl Promise {
             let deposes = |server: &Server| server.node.term() > node.term();
 
             members().all(|server| follows(server) && withholds(server))
-                && !some(world, self.heard).filter(is_told).any(deposes)
+                && !active_among(world, self.heard).filter(is_told).any(deposes)
                 && node.configuration().all_voters().contains(node.id())
                 && node.transferring().is_none()
         })
@@ -173,13 +181,13 @@ impl Promise {
         };
 
         let recent = |server: &&Server| Some(server.node.term()) >= then;
-        !some(world, self.heard).filter(recent).all(harmless)
+        !active_among(world, self.heard).filter(recent).all(harmless)
     }
 }
 
 /// Returns when all current timers, writes and messages will have ended. They may have started under other
 /// options, clocks and links.
-pub(super) fn aftermath_us(world: &World) -> u64 {
+pub(super) fn pending_work_end_us(world: &World) -> u64 {
     let timers = active(world).flat_map(|server| Timer::ALL.iter().filter_map(move |one| server.timer(*one)));
     let timers = timers.map(|running| running.fires_us);
     let writes = active(world).filter_map(|server| server.disk.queue.back()).map(|write| write.done_us);
@@ -189,8 +197,8 @@ pub(super) fn aftermath_us(world: &World) -> u64 {
 }
 
 /// Returns the election bound that sets the sampling rate while no majority is healthy.
-pub(super) fn patience_us(world: &World) -> u64 {
-    let Options { election, link, fsync, .. } = world.options();
+pub(super) fn default_bound_us(world: &World) -> u64 {
+    let SimOptions { election, link, fsync, .. } = world.options();
     ELECTIONS * (election.max_us + 2 * (link.latency.max_us + fsync.max_us))
 }
 
@@ -198,7 +206,7 @@ pub(super) fn patience_us(world: &World) -> u64 {
 fn fsync_us_max(world: &World, servers: ServerSet) -> Option<u64> {
     let takes_us =
         |server: &Server| (server.disk.stalls_until_us <= world.now_us()).then(|| fsync_us(world, server));
-    some(world, servers).map(takes_us).try_fold(0, |most, us| Some(us?.max(most)))
+    active_among(world, servers).map(takes_us).try_fold(0, |most, us| Some(us?.max(most)))
 }
 
 /// The longest that a write takes on this server's disk, unless it stalls.
@@ -207,7 +215,7 @@ fn fsync_us(world: &World, server: &Server) -> u64 {
 }
 
 /// Converts a duration on this server's drifting clock to simulated time.
-fn by_clock(server: &Server, length_us: u64) -> u64 {
+fn real_duration_us(server: &Server, length_us: u64) -> u64 {
     let speed = (1_000_000 + i64::from(server.clock_ppm)).max(1) as u64;
     (u128::from(length_us) * 1_000_000 / u128::from(speed)) as u64
 }
@@ -217,15 +225,15 @@ fn active(world: &World) -> impl Iterator<Item = &Server> {
 }
 
 /// Returns the members of `servers` that are up and not paused.
-fn some(world: &World, servers: ServerSet) -> impl Iterator<Item = &Server> {
+fn active_among(world: &World, servers: ServerSet) -> impl Iterator<Item = &Server> {
     active(world).filter(move |server| servers.contains(server.node.id()))
 }
 
 /// The non-empty configurations that running servers use, each with its users. Usually there is just one.
-struct Known(Vec<(Configuration, ServerSet)>);
+struct ActiveConfigurations(Vec<(Configuration, ServerSet)>);
 
-impl Known {
-    fn of(world: &World) -> Known {
+impl ActiveConfigurations {
+    fn of(world: &World) -> ActiveConfigurations {
         let mut known: Vec<(Configuration, ServerSet)> = Vec::new();
         for server in active(world) {
             let configuration = *server.node.configuration();
@@ -235,7 +243,7 @@ impl Known {
             }
         }
         known.retain(|(configuration, _)| !configuration.all_voters().is_empty());
-        Known(known)
+        ActiveConfigurations(known)
     }
 
     /// Returns the size of a majority of the smallest configuration.
@@ -257,8 +265,8 @@ impl Known {
 
 /// Whether one of `servers` may start an election although another does not count it as a voter, because it
 /// was just removed or added. Such a server may get no heartbeats.
-fn strangers(world: &World, known: &Known, servers: ServerSet) -> bool {
-    some(world, servers).filter(|server| may_stand(server)).any(|server| {
+fn has_non_member_candidate(world: &World, known: &ActiveConfigurations, servers: ServerSet) -> bool {
+    active_among(world, servers).filter(|server| may_start_election(server)).any(|server| {
         let id = server.node.id();
         known.among(servers).any(|one| !one.all_voters().contains(id))
     })
@@ -266,7 +274,7 @@ fn strangers(world: &World, known: &Known, servers: ServerSet) -> bool {
 
 /// Whether this server would start an election: it votes in a configuration that may be the last committed
 /// one (D4.2.2).
-fn may_stand(server: &Server) -> bool {
+fn may_start_election(server: &Server) -> bool {
     let node = &server.node;
     let mut possible = node.log().configurations_from(node.commit()).chain([node.configuration()]);
     possible.any(|one| one.all_voters().contains(node.id()))
@@ -277,10 +285,10 @@ fn may_stand(server: &Server) -> bool {
 /// a vote that the other server needs. The cluster then has to wait for one more voter.
 fn has_winner(world: &World, servers: ServerSet) -> bool {
     let end = |server: &Server| (server.node.log().last_term(), server.node.log().last_index());
-    some(world, servers).any(|candidate| {
-        let grant = some(world, servers).filter(|voter| end(voter) <= end(candidate));
+    active_among(world, servers).any(|candidate| {
+        let grant = active_among(world, servers).filter(|voter| end(voter) <= end(candidate));
         let votes = grant.map(|voter| voter.node.id()).collect();
-        quorum::is_quorum(candidate.node.configuration(), votes) && may_stand(candidate)
+        quorum::is_quorum(candidate.node.configuration(), votes) && may_start_election(candidate)
     })
 }
 
@@ -289,8 +297,8 @@ fn voters_of(world: &World, id: ServerId) -> ServerSet {
 }
 
 /// Whether this server is connected to a majority of its configuration.
-fn may_win(server: &Server, lines: &Lines) -> bool {
-    let talks = |id: &ServerId| lines.talk(server.node.id(), *id);
+fn may_win(server: &Server, lines: &ConnectivityGraph) -> bool {
+    let talks = |id: &ServerId| lines.are_connected(server.node.id(), *id);
     let answer: ServerSet = lines.active.iter().filter(talks).collect();
     quorum::is_quorum(server.node.configuration(), answer)
 }
@@ -299,6 +307,6 @@ fn may_win(server: &Server, lines: &Lines) -> bool {
 /// shorter (§5.6).
 fn between_heartbeats_us(world: &World, majority: ServerSet, latency_us: u64) -> Option<u64> {
     let heartbeat_us = world.options().heartbeat_us;
-    let slowest_us = some(world, majority).map(|server| by_clock(server, heartbeat_us)).max();
+    let slowest_us = active_among(world, majority).map(|server| real_duration_us(server, heartbeat_us)).max();
     Some(slowest_us? + latency_us + fsync_us_max(world, majority)?)
 }

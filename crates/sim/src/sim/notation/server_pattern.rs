@@ -1,7 +1,7 @@
 //! One server's state as the user entered it, with omitted fields left unknown.
 
-use super::Shorthand;
-use crate::i18n::{Said, say};
+use super::ServerShorthand;
+use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, RoleName, ServerId, Term};
 
 /// A partial description of one server's state.
@@ -38,7 +38,7 @@ impl ServerPattern {
     }
 
     /// Checks that this server's state is possible, regardless of the other servers.
-    pub(super) fn check(&self) -> Result<(), Said> {
+    pub(super) fn check(&self) -> Result<(), LocalizedText> {
         let ServerPattern { server, role, term, commit, .. } = *self;
         let entries = self.entries.as_deref().unwrap_or_default();
         if !entries.is_sorted() {
@@ -66,15 +66,15 @@ impl ServerPattern {
         self.entries.iter().flatten().last().copied().unwrap_or_default()
     }
 
-    pub(super) fn filled(&self) -> Shorthand {
+    pub(super) fn filled(&self) -> ServerShorthand {
         let ServerPattern { server, role, term, commit, .. } = *self;
         let least = Term(u64::from(matches!(role, Some(RoleName::Leader | RoleName::Candidate))));
         let (entries, term) =
             (self.entries.clone().unwrap_or_default(), term.unwrap_or(self.last_term().max(least)));
-        Shorthand { server, role, term, covered: 0, entries, commit: commit.unwrap_or_default() }
+        ServerShorthand { server, role, term, covered: 0, entries, commit: commit.unwrap_or_default() }
     }
 
-    pub(super) fn fits(&self, state: &Shorthand) -> bool {
+    pub(super) fn fits(&self, state: &ServerShorthand) -> bool {
         let is_down = self.role.is_none();
         (is_down || self.role == state.role && self.commit.is_none_or(|commit| commit == state.commit))
             && self.term.is_none_or(|term| term == state.term)

@@ -1,8 +1,8 @@
 //! Converts options to and from text, for the page's URL and form fields.
 
 use super::numbers::{ms, ms_text, percent, percent_text, range, range_text, whole};
-use super::{Field, Options, Row};
-use crate::i18n::{self, Said, say};
+use super::{OptionField, OptionSpec, SimOptions};
+use crate::i18n::{self, LocalizedText, say};
 
 /// The names that are abbreviated in URLs.
 const SHORT: [(&str, &str); 4] = [
@@ -18,46 +18,46 @@ pub fn short(name: &'static str) -> &'static str {
     SHORT.iter().find(|(long, _)| *long == name).map_or(name, |(_, short)| short)
 }
 
-impl Row {
+impl OptionSpec {
     /// Returns the option's label, including its unit.
     #[must_use]
-    pub fn label(&self) -> Said {
+    pub fn label(&self) -> LocalizedText {
         say!("option-label", name = self.name)
     }
 
     /// Returns the option's value as it appears in URLs.
     #[must_use]
-    pub fn get(&self, options: &Options) -> String {
+    pub fn get(&self, options: &SimOptions) -> String {
         // The accessors need `&mut`, so read from a copy.
         let mut options = options.clone();
         match self.field {
-            Field::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
-            Field::Count(of) => of(&mut options).to_string(),
-            Field::Time(of) => ms_text(*of(&mut options)),
-            Field::Range(of) => range_text(*of(&mut options)),
-            Field::Share(of) => percent_text(*of(&mut options)),
-            Field::Choice(of) => short(of(&mut options).name()).into(),
+            OptionField::Flag(of) => if *of(&mut options) { "yes" } else { "no" }.into(),
+            OptionField::Count(of) => of(&mut options).to_string(),
+            OptionField::Time(of) => ms_text(*of(&mut options)),
+            OptionField::Range(of) => range_text(*of(&mut options)),
+            OptionField::Share(of) => percent_text(*of(&mut options)),
+            OptionField::Choice(of) => short(of(&mut options).name()).into(),
         }
     }
 
-    /// Sets the option from text in the form of [`Row::get`].
+    /// Sets the option from text in the form of [`OptionSpec::get`].
     ///
     /// # Errors
     /// A message that describes the expected input.
-    pub fn set(&self, options: &mut Options, value: &str) -> Result<(), String> {
+    pub fn set(&self, options: &mut SimOptions, value: &str) -> Result<(), String> {
         match self.field {
-            Field::Flag(of) => {
+            OptionField::Flag(of) => {
                 *of(options) = match value.to_ascii_lowercase().as_str() {
                     "" | "1" | "yes" | "true" | "on" => true,
                     "0" | "no" | "false" | "off" => false,
                     _ => return Err(say!("panel-enter-flag", name = short(self.name)).into()),
                 }
             }
-            Field::Count(of) => *of(options) = whole(value)?,
-            Field::Time(of) => *of(options) = ms(value)?,
-            Field::Range(of) => *of(options) = range(value)?,
-            Field::Share(of) => *of(options) = percent(value)?,
-            Field::Choice(of) => {
+            OptionField::Count(of) => *of(options) = whole(value)?,
+            OptionField::Time(of) => *of(options) = ms(value)?,
+            OptionField::Range(of) => *of(options) = range(value)?,
+            OptionField::Share(of) => *of(options) = percent(value)?,
+            OptionField::Choice(of) => {
                 let choices = self.choices();
                 let chosen = choices.iter().find(|name| short(name).eq_ignore_ascii_case(value));
                 if !of(options).choose(chosen.unwrap_or(&value)) {
@@ -72,6 +72,10 @@ impl Row {
     /// Returns the names of an enum option's values. Empty for other options.
     #[must_use]
     pub fn choices(&self) -> Vec<&'static str> {
-        if let Field::Choice(of) = self.field { of(&mut Options::default()).names() } else { Vec::new() }
+        if let OptionField::Choice(of) = self.field {
+            of(&mut SimOptions::default()).names()
+        } else {
+            Vec::new()
+        }
     }
 }

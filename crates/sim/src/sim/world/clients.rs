@@ -1,12 +1,12 @@
 //! Connects clients to the event loop: their requests, answers, timeouts and background workload.
 
-use super::{Draft, Watch, World};
+use super::{EventDraft, World, WorldObserver};
 use crate::kv::Op;
 use crate::raft::{ReadMode, ServerId};
-use crate::sim::client::{Client, Manners, Next, Wish};
-use crate::sim::content::{Answer, Content};
-use crate::sim::event::{EventId, What};
-use crate::sim::names::{ClientId, Endpoint};
+use crate::sim::client::{Client, ClientNextStep, QueuedRequest, RetryPolicy};
+use crate::sim::event::{EventId, EventKind};
+use crate::sim::ids::{ClientId, Endpoint};
+use crate::sim::packet_content::{ClientReply, PacketContent};
 use crate::sim::workload::Workload;
 
 impl World {
@@ -19,12 +19,12 @@ impl World {
     /// Returns an idle client that can send to `to` at once, if the user's client is waiting for another
     /// server, such as one across a partition.
     #[must_use]
-    pub fn stand_in(&self, to: ServerId) -> Option<ClientId> {
+    pub fn spare_client(&self, to: ServerId) -> Option<ClientId> {
         let (own, second) = (self.client(ClientId::PERSON)?, self.client(ClientId::SECOND)?);
         (own.call.is_some() && own.target != to && second.call.is_none()).then_some(second.id)
     }
 
-    pub(super) fn ask(&mut self, slot: usize, draft: &mut Draft) {
+    pub(super) fn send_request(&mut self, slot: usize, draft: &mut EventDraft) {
         let client = &mut self.clients[slot];
         let Some(call) = &mut client.call else { return };
         draft.client = Some(client.id);
@@ -42,96 +42,97 @@ impl World {
         let op =
             if call.opening { Op::Register { life: self.options.session_life } } else { call.op.clone() };
         let session = call.session && !call.opening;
-        let content = Content::Request { serial: call.serial, op, session, mode: call.mode };
+        let content = PacketContent::Request { serial: call.serial, op, session, mode: call.mode };
         let name = self.network.send(link, content, self.now_us, draft.id, None);
-        self.tell_sent(name);
+        self.record_sent(name);
     }
 
-    pub(super) fn hear(
+    pub(super) fn on_client_answer(
         &mut self,
         client: ClientId,
         from: ServerId,
         serial: u32,
-        answer: Answer,
-        draft: &mut Draft,
+        answer: ClientReply,
+        draft: &mut EventDraft,
     ) {
         let Some(slot) = self.clients.iter().position(|c| c.id == client) else { return };
-        let manners = Manners {
+        let manners = RetryPolicy {
             servers: self.servers.len() as u8,
             pause_us: self.options.heartbeat_us,
-            most_us: self.patience_us(),
+            most_us: self.request_deadline_us(),
         };
-        let next = self.clients[slot].hear(from, serial, answer, manners, self.now_us);
-        self.go_on(slot, next, draft);
+        let next = self.clients[slot].on_answer(from, serial, answer, manners, self.now_us);
+        self.advance_client(slot, next, draft);
     }
 
     /// Returns how long a client retries a request before it gives up.
-    fn patience_us(&self) -> u64 {
+    fn request_deadline_us(&self) -> u64 {
         u64::from(self.options.client_attempts) * self.options.client_timeout_us
     }
 
-    fn go_on(&mut self, slot: usize, next: Next, draft: &mut Draft) {
+    fn advance_client(&mut self, slot: usize, next: ClientNextStep, draft: &mut EventDraft) {
         draft.client = Some(self.clients[slot].id);
         match next {
-            Next::Wait => {}
-            Next::Ask => self.ask(slot, draft),
-            Next::Over => {
-                if let Some(event) = &mut self.told {
+            ClientNextStep::Wait => {}
+            ClientNextStep::Ask => self.send_request(slot, draft),
+            ClientNextStep::Over => {
+                if let Some(event) = &mut self.current_event {
                     event.finished = self.clients[slot].finished.back().cloned().map(Box::new);
                 }
                 if self.clients[slot].begin(self.now_us, draft.id) {
-                    self.ask(slot, draft);
+                    self.send_request(slot, draft);
                 }
             }
         }
-        self.agenda.put_clients(&self.clients);
+        self.event_queue.put_clients(&self.clients);
     }
 
-    pub(super) fn wake<W: Watch>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
-        let most_us = self.patience_us();
+    pub(super) fn wake<W: WorldObserver>(&mut self, slot: usize, observer: &mut W) -> Option<EventId> {
+        let most_us = self.request_deadline_us();
         let call = self.clients[slot].call.as_ref()?;
         let (client, serial, timed_out) = (self.clients[slot].id, call.serial, call.asked);
         let causes = [Some(call.cause), None];
 
-        let mut draft = self.begin(None, causes, || What::Woke { client, serial, timed_out }, observer);
+        let mut draft =
+            self.begin_event(None, causes, || EventKind::Woke { client, serial, timed_out }, observer);
         let next = self.clients[slot].wake(self.servers.len() as u8, self.now_us, most_us);
-        self.go_on(slot, next, &mut draft);
-        Some(self.close(&draft, observer))
+        self.advance_client(slot, next, &mut draft);
+        Some(self.finish_event(&draft, observer))
     }
 
     /// Starts a background client's next request. A busy client skips its turn.
-    pub(super) fn tick<W: Watch>(&mut self, slot: usize, observer: &mut W) -> EventId {
+    pub(super) fn tick<W: WorldObserver>(&mut self, slot: usize, observer: &mut W) -> EventId {
         let client = self.clients[slot].id;
-        let mut draft = self.begin(None, [None; 2], || What::Ticked { client }, observer);
+        let mut draft = self.begin_event(None, [None; 2], || EventKind::Ticked { client }, observer);
         let every_us = self.workload.map_or(self.options.workload_every_us, |workload| workload.every_us);
         self.clients[slot].tick_us = (every_us > 0).then(|| self.now_us + every_us);
 
         if self.clients[slot].call.is_none() {
-            let wish = self.background_wish(slot);
+            let wish = self.background_request(slot);
             let client = &mut self.clients[slot];
             client.queue.push_back(wish);
             client.begin(self.now_us, draft.id);
-            self.ask(slot, &mut draft);
+            self.send_request(slot, &mut draft);
         }
 
-        self.agenda.put_clients(&self.clients);
-        self.close(&draft, observer)
+        self.event_queue.put_clients(&self.clients);
+        self.finish_event(&draft, observer)
     }
 
     /// Returns a background client's next request.
-    fn background_wish(&self, slot: usize) -> Wish {
+    fn background_request(&self, slot: usize) -> QueuedRequest {
         let client = &self.clients[slot];
         let n = client.serial + 1;
         let Some(workload) = &self.workload else {
             let op = Op::Put { key: format!("k{}", n % 5), value: n.to_string() };
-            return Wish { op, to: None, mode: ReadMode::Log };
+            return QueuedRequest { op, to: None, mode: ReadMode::Log };
         };
 
         let op = workload.op(self.setup.seed, client.id, n);
         let reads = matches!(op, Op::Get { .. });
         let mode = if reads { workload.mode.unwrap_or(self.options.reads) } else { ReadMode::Log };
         let to = (mode == ReadMode::Follower).then(|| client.follower(self.servers.len() as u8));
-        Wish { op, to, mode }
+        QueuedRequest { op, to, mode }
     }
 
     /// Replaces the background workload, and staggers the clients' turns. Requests in progress continue.

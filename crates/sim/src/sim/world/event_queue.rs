@@ -7,11 +7,11 @@ use crate::sim::server::Server;
 /// A pending event's time, kind and slot, packed so that integer order is the order of
 /// [`World::step`](super::World::step).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Due(u64);
+pub(super) struct DueEvent(u64);
 
 /// The kinds of pending event, in the order in which they run at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum DueKind {
     Write,
     Arrival,
     Timer,
@@ -19,69 +19,73 @@ pub(super) enum Kind {
     Schedule,
 }
 
-impl Due {
+impl DueEvent {
     /// The number of bits for the server's or client's slot.
     const WHICH_BITS: u32 = 4;
-    const BITS: u32 = 3 + Due::WHICH_BITS;
-    const NEVER: Due = Due(u64::MAX);
+    const BITS: u32 = 3 + DueEvent::WHICH_BITS;
+    const NEVER: DueEvent = DueEvent(u64::MAX);
 
     /// Packs an event for slot `which`. An `at_us` of [`u64::MAX`] means never.
-    pub(super) fn new(at_us: u64, kind: Kind, which: usize) -> Due {
-        let at_us = at_us.min(u64::MAX >> Due::BITS);
-        Due(at_us << Due::BITS | (kind as u64) << Due::WHICH_BITS | which as u64)
+    pub(super) fn new(at_us: u64, kind: DueKind, which: usize) -> DueEvent {
+        let at_us = at_us.min(u64::MAX >> DueEvent::BITS);
+        DueEvent(at_us << DueEvent::BITS | (kind as u64) << DueEvent::WHICH_BITS | which as u64)
     }
 
     pub(super) fn at_us(self) -> u64 {
-        self.0 >> Due::BITS
+        self.0 >> DueEvent::BITS
     }
 
     pub(super) fn never_comes(self) -> bool {
-        self.at_us() == u64::MAX >> Due::BITS
+        self.at_us() == u64::MAX >> DueEvent::BITS
     }
 
-    pub(super) fn what(self) -> (Kind, usize) {
-        let code = self.0 as usize % (1 << Due::BITS);
-        let kind = match code >> Due::WHICH_BITS {
-            0 => Kind::Write,
-            1 => Kind::Arrival,
-            2 => Kind::Timer,
-            3 => Kind::Client,
-            _ => Kind::Schedule,
+    pub(super) fn kind_and_slot(self) -> (DueKind, usize) {
+        let code = self.0 as usize % (1 << DueEvent::BITS);
+        let kind = match code >> DueEvent::WHICH_BITS {
+            0 => DueKind::Write,
+            1 => DueKind::Arrival,
+            2 => DueKind::Timer,
+            3 => DueKind::Client,
+            _ => DueKind::Schedule,
         };
-        (kind, code % (1 << Due::WHICH_BITS))
+        (kind, code % (1 << DueEvent::WHICH_BITS))
     }
 
     /// Postpones the event to `us`, if it is earlier.
-    pub(super) fn not_before(self, us: u64) -> Due {
-        self.max(Due((us << Due::BITS) | (self.0 % (1 << Due::BITS))))
+    pub(super) fn not_before(self, us: u64) -> DueEvent {
+        self.max(DueEvent((us << DueEvent::BITS) | (self.0 % (1 << DueEvent::BITS))))
     }
 }
 
 /// Caches the next event of each server and of the clients. It is read before every event, and most events
 /// change little of it.
 #[derive(Clone, Debug)]
-pub(super) struct Agenda {
+pub(super) struct EventQueue {
     /// Each server's next write or timeout.
-    servers: [Due; MAX_SERVERS as usize],
+    servers: [DueEvent; MAX_SERVERS as usize],
     /// The minimum of `servers`.
-    first: Due,
+    first: DueEvent,
     /// The earliest event of any client.
-    clients: Due,
+    clients: DueEvent,
 }
 
-impl Agenda {
-    pub(super) fn new() -> Agenda {
-        Agenda { servers: [Due::NEVER; MAX_SERVERS as usize], first: Due::NEVER, clients: Due::NEVER }
+impl EventQueue {
+    pub(super) fn new() -> EventQueue {
+        EventQueue {
+            servers: [DueEvent::NEVER; MAX_SERVERS as usize],
+            first: DueEvent::NEVER,
+            clients: DueEvent::NEVER,
+        }
     }
 
     /// Returns the earliest event of any server or client.
     #[inline]
-    pub(super) fn first(&self) -> Due {
+    pub(super) fn first(&self) -> DueEvent {
         self.first.min(self.clients)
     }
 
     /// Returns the earliest event of any client.
-    pub(super) fn clients(&self) -> Due {
+    pub(super) fn clients(&self) -> DueEvent {
         self.clients
     }
 
@@ -97,52 +101,57 @@ impl Agenda {
         }
     }
 
-    fn look_for_first(&self) -> Due {
-        self.servers.iter().fold(Due::NEVER, |first, next| first.min(*next))
+    fn look_for_first(&self) -> DueEvent {
+        self.servers.iter().fold(DueEvent::NEVER, |first, next| first.min(*next))
     }
 
     /// Recomputes the clients' next event.
     #[inline(never)]
     pub(super) fn put_clients(&mut self, clients: &[Client]) {
-        self.clients = first_of(clients);
+        self.clients = first_client_event(clients);
     }
 
     /// Whether the cache agrees with the servers and clients.
-    pub(super) fn is_of(&self, servers: &[Server], clients: &[Client]) -> bool {
-        self.first == first_write(servers).min(first_timer(servers)) && self.clients == first_of(clients)
+    pub(super) fn is_up_to_date(&self, servers: &[Server], clients: &[Client]) -> bool {
+        self.first == first_write(servers).min(first_timer(servers))
+            && self.clients == first_client_event(clients)
     }
 }
 
 /// The write of a server that is done next; none while it is paused.
 #[inline]
-fn write_of((slot, server): (usize, &Server)) -> Due {
+fn write_of((slot, server): (usize, &Server)) -> DueEvent {
     let done_us = server.disk.next_done_us().filter(|_| !server.paused);
-    Due::new(done_us.unwrap_or(u64::MAX), Kind::Write, slot)
+    DueEvent::new(done_us.unwrap_or(u64::MAX), DueKind::Write, slot)
 }
 
 /// The timer of a server that fires next; none while it is paused.
 #[inline]
-fn timer_of((slot, server): (usize, &Server)) -> Due {
+fn timer_of((slot, server): (usize, &Server)) -> DueEvent {
     let timer = server.next_timer().filter(|_| !server.paused);
-    Due::new(timer.map_or(u64::MAX, |(fires_us, _)| fires_us), Kind::Timer, slot)
+    DueEvent::new(timer.map_or(u64::MAX, |(fires_us, _)| fires_us), DueKind::Timer, slot)
 }
 
 /// The first write of these servers.
-pub(super) fn first_write(servers: &[Server]) -> Due {
-    servers.iter().enumerate().map(write_of).min().unwrap_or(Due::NEVER)
+pub(super) fn first_write(servers: &[Server]) -> DueEvent {
+    servers.iter().enumerate().map(write_of).min().unwrap_or(DueEvent::NEVER)
 }
 
 /// The first timer of these servers.
-pub(super) fn first_timer(servers: &[Server]) -> Due {
-    servers.iter().enumerate().map(timer_of).min().unwrap_or(Due::NEVER)
+pub(super) fn first_timer(servers: &[Server]) -> DueEvent {
+    servers.iter().enumerate().map(timer_of).min().unwrap_or(DueEvent::NEVER)
 }
 
 /// Returns the earliest timeout or background request of any client.
-fn first_of(clients: &[Client]) -> Due {
+fn first_client_event(clients: &[Client]) -> DueEvent {
     let due = |(slot, client): (usize, &Client)| {
         let wake_us = client.call.as_ref().map_or(u64::MAX, |call| call.wake_us);
         let tick_us = client.tick_us.unwrap_or(u64::MAX);
-        Due::new(wake_us, Kind::Client, 2 * slot).min(Due::new(tick_us, Kind::Client, 2 * slot + 1))
+        DueEvent::new(wake_us, DueKind::Client, 2 * slot).min(DueEvent::new(
+            tick_us,
+            DueKind::Client,
+            2 * slot + 1,
+        ))
     };
-    clients.iter().enumerate().map(due).min().unwrap_or(Due::NEVER)
+    clients.iter().enumerate().map(due).min().unwrap_or(DueEvent::NEVER)
 }

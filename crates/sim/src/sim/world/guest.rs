@@ -2,20 +2,20 @@
 //! their reported state into a node.
 
 use super::World;
-use crate::raft::{Effect, HardState, Index, Input, RoleName, ServerId, ServerSet, Suffix};
+use crate::raft::{Effect, HardState, Index, Input, LogSuffix, RoleName, ServerId, ServerSet};
 use crate::sim::event::{Event, EventId};
 use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
 /// Executes the steps of a world's guests. The bounds preserve the auto traits of [`World`].
-pub trait Guests: Debug + Send + Sync + RefUnwindSafe {
+pub trait GuestDriver: Debug + Send + Sync + RefUnwindSafe {
     /// Feeds an input to a guest. If this returns `None`, the world pauses that server.
-    fn step(&self, call: &Call) -> Option<Report>;
+    fn step(&self, call: &GuestCall) -> Option<GuestStepResult>;
 }
 
 /// An input for a guest. An event has at most one.
 #[derive(Debug)]
-pub struct Call<'a> {
+pub struct GuestCall<'a> {
     /// The world before the step.
     pub world: &'a World,
     /// The guest.
@@ -30,7 +30,7 @@ pub struct Call<'a> {
 
 /// A guest's state after a step, and the step's effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Report {
+pub struct GuestStepResult {
     /// The guest's role.
     pub role: RoleName,
     /// currentTerm and votedFor.
@@ -42,7 +42,7 @@ pub struct Report {
     /// commitIndex.
     pub commit: Index,
     /// The changed suffix of the log, if any.
-    pub log: Option<Suffix>,
+    pub log: Option<LogSuffix>,
     /// A leader's nextIndex and matchIndex for each server, S1 first.
     pub progress: Vec<(Index, Index)>,
     /// Writes, which are durable at once, and messages, timers and entries to apply.

@@ -2,14 +2,14 @@
 //! process can be killed at any moment; any machine that sees the folder can resume it.
 
 use super::FuzzArgs;
-use crate::arguments::values::threads;
-use crate::campaign::shard::{Recipe, Shard, Sums};
+use crate::arguments::value_parsers::thread_count;
+use crate::campaign::shard::{CampaignSettings, CampaignShard, CampaignTotals};
 use crate::campaign::shard_writer::{ShardWriter, describe_shard, open_shard};
 use crate::campaign::watchdog::{AbortReason, Watchdog};
 use crate::exit::{CliError, CliOutcome, CliResult};
-use crate::formatting::count;
+use crate::formatting::pluralise;
 use crate::interrupt;
-use crate::terminal::{complain, report};
+use crate::terminal::{print_diagnostic, print_report};
 use std::env;
 use std::ffi::OsString;
 use std::ops::Range;
@@ -17,7 +17,7 @@ use std::path::Path;
 use std::process::{Command, exit};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
-use wavetank::explore::{Hunt, for_seeds, hunt};
+use wavetank::explore::{FuzzConfig, for_seeds, fuzz_seeds};
 use wavetank::raft::Rule;
 use wavetank::sim::{Digest, Seed};
 use wavetank::timeline::SEMANTICS;
@@ -29,51 +29,55 @@ const PROBE_US: u64 = 10_000_000;
 const CANARY_RUNS: u64 = 1000;
 
 /// Runs a shard, or resumes it from its file.
-pub fn work(arguments: &FuzzArgs, folder: &Path, seeds: Range<u64>) -> CliResult {
-    let wanted =
-        Shard::new(recipe(arguments)?, arguments.seeds.clone(), arguments.shard.unwrap_or((1, 1)), &seeds);
+pub fn run_shard(arguments: &FuzzArgs, folder: &Path, seeds: Range<u64>) -> CliResult {
+    let wanted = CampaignShard::new(
+        collect_settings(arguments)?,
+        arguments.seeds.clone(),
+        arguments.shard.unwrap_or((1, 1)),
+        &seeds,
+    );
     let (path, mut shard) = open_shard(folder, wanted)?;
     if shard.canary.is_none() && !shard.is_done() {
-        shard.canary = canary(arguments, shard.next())?;
+        shard.canary = check_canary(arguments, shard.next_seed())?;
     }
 
     let writer = ShardWriter::new(path, shard, arguments.budget);
     let writer = Arc::new(Mutex::new(writer));
     // Save at once, so that a random first seed survives an early kill.
-    lock(&writer).keep()?;
+    lock(&writer).save()?;
 
-    let watchdog = Watchdog::new(arguments.run_limit, give_up(&writer, arguments));
-    let config = arguments.hunt(0..0);
-    while !lock(&writer).shard.is_done() && go_on(arguments) {
-        go_through(arguments, &config, &writer, &watchdog);
+    let watchdog = Watchdog::new(arguments.run_limit, abort_handler(&writer, arguments));
+    let config = arguments.fuzz_config(0..0);
+    while !lock(&writer).shard.is_done() && should_continue(arguments) {
+        run_remaining_seeds(arguments, &config, &writer, &watchdog);
         let writer = &mut *lock(&writer);
-        writer.trouble.take().map_or(Ok(()), Err)?;
+        writer.error.take().map_or(Ok(()), Err)?;
         // Without `--seeds`, the shard ends at the seed where the time ran out.
-        if arguments.seeds.is_none() && arguments.is_over() {
-            writer.shard.end = Some(Seed(writer.shard.next()));
+        if arguments.seeds.is_none() && arguments.is_time_up() {
+            writer.shard.end = Some(Seed(writer.shard.next_seed()));
         }
-        writer.keep()?;
+        writer.save()?;
     }
 
     let writer = &*lock(&writer);
-    report(&describe_shard(&writer.path, &writer.shard))?;
+    print_report(&describe_shard(&writer.path, &writer.shard))?;
     Ok(match () {
-        () if interrupt::asked() => CliOutcome::Interrupted,
-        () if writer.shard.sums.hits() > 0 && !arguments.finds_ok => CliOutcome::Negative,
+        () if interrupt::is_requested() => CliOutcome::Interrupted,
+        () if writer.shard.sums.failed_runs() > 0 && !arguments.finds_ok => CliOutcome::Negative,
         () if !writer.shard.is_done() => CliOutcome::LimitReached,
         () => CliOutcome::Success,
     })
 }
 
-fn go_on(arguments: &FuzzArgs) -> bool {
-    !arguments.is_over() && !interrupt::asked()
+fn should_continue(arguments: &FuzzArgs) -> bool {
+    !arguments.is_time_up() && !interrupt::is_requested()
 }
 
 /// Collects everything besides the seed that determines a run.
-fn recipe(arguments: &FuzzArgs) -> Result<Recipe, CliError> {
-    let config = arguments.hunt(0..1);
-    let probe = Hunt { until_us: config.until_us.min(PROBE_US), ..config.clone() };
-    let result = hunt(&probe, 1, |options| arguments.restrict(options), |_| true);
+fn collect_settings(arguments: &FuzzArgs) -> Result<CampaignSettings, CliError> {
+    let config = arguments.fuzz_config(0..1);
+    let probe = FuzzConfig { until_us: config.until_us.min(PROBE_US), ..config.clone() };
+    let result = fuzz_seeds(&probe, 1, |options| arguments.restrict(options), |_| true);
 
     let mut digest = Digest::default();
     if let Some(run) = result.first.or(result.held) {
@@ -84,7 +88,7 @@ fn recipe(arguments: &FuzzArgs) -> Result<Recipe, CliError> {
         return Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into()));
     }
 
-    Ok(Recipe {
+    Ok(CampaignSettings {
         wavetank: env!("CARGO_PKG_VERSION").into(),
         semantics: SEMANTICS,
         digest: digest.to_string(),
@@ -100,22 +104,23 @@ fn recipe(arguments: &FuzzArgs) -> Result<Recipe, CliError> {
 
 /// Checks that the campaign can find bugs at all: with the rule of `--canary` off, some run has to violate a
 /// property.
-pub fn canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, CliError> {
+pub fn check_canary(arguments: &FuzzArgs, from: u64) -> Result<Option<Rule>, CliError> {
     let Some(rule) = arguments.canary else { return Ok(None) };
-    let config = arguments.hunt(from..from.saturating_add(CANARY_RUNS));
+    let config = arguments.fuzz_config(from..from.saturating_add(CANARY_RUNS));
     if !config.off.is_on(rule) {
         return Err(CliError::Message(format!("--canary: ‘{rule}’ is off anyway. Choose another rule.")));
     }
 
     let off = config.off.set(rule, false);
-    let config = Hunt { off, all: false, ..config };
-    let result = hunt(&config, threads(arguments.threads), |options| arguments.restrict(options), |_| true);
+    let config = FuzzConfig { off, all: false, ..config };
+    let result =
+        fuzz_seeds(&config, thread_count(arguments.threads), |options| arguments.restrict(options), |_| true);
     match result.hits {
         _ if result.cancelled => Err(CliError::Interrupted("stopped by Ctrl-C before the first run.".into())),
         0 => Err(CliError::Message(format!(
             "--canary: this campaign is blind. {} with the rule ‘{rule}’ off violated no property, so it would mean \
              nothing if no other violation was found. Use longer runs (--length), another --plan, or another rule.",
-            count(result.runs, "run")
+            pluralise(result.runs, "run")
         ))),
         _ => Ok(Some(rule)),
     }
@@ -126,31 +131,37 @@ fn lock(writer: &Mutex<ShardWriter>) -> MutexGuard<'_, ShardWriter> {
 }
 
 /// Runs the remaining seeds, until the time is up, Ctrl-C is pressed, or the shard can't be saved.
-fn go_through(arguments: &FuzzArgs, config: &Hunt, writer: &Arc<Mutex<ShardWriter>>, watchdog: &Watchdog) {
+fn run_remaining_seeds(
+    arguments: &FuzzArgs,
+    config: &FuzzConfig,
+    writer: &Arc<Mutex<ShardWriter>>,
+    watchdog: &Watchdog,
+) {
     let (seeds, given_up) = {
         let shard = &lock(writer).shard;
-        (shard.next()..shard.end.map_or(u64::MAX, |end| end.0), shard.given_up.clone())
+        (shard.next_seed()..shard.end.map_or(u64::MAX, |end| end.0), shard.given_up.clone())
     };
     let run = |seed: u64| {
         if let Some((_, why)) = given_up.iter().find(|(lost, _)| lost.0 == seed) {
-            return Some(Sums::lost(seed, why.clone()));
+            return Some(CampaignTotals::from_aborted_run(seed, why.clone()));
         }
         watchdog.during(seed, || {
-            let one = Hunt { seeds: seed..seed + 1, ..config.clone() };
-            let result = hunt(&one, 1, |options| arguments.restrict(options), |_| true);
+            let one = FuzzConfig { seeds: seed..seed + 1, ..config.clone() };
+            let result = fuzz_seeds(&one, 1, |options| arguments.restrict(options), |_| true);
             // A cancelled run is incomplete, so it is not counted.
-            (!result.cancelled).then(|| Sums::of(result))
+            (!result.cancelled).then(|| CampaignTotals::from_report(result))
         })
     };
 
-    for_seeds(seeds, threads(arguments.threads), run, |_, sums| {
-        sums.is_some_and(|sums| lock(writer).take(sums, arguments.save_every)) && go_on(arguments)
+    for_seeds(seeds, thread_count(arguments.threads), run, |_, sums| {
+        sums.is_some_and(|sums| lock(writer).add_run(sums, arguments.save_every))
+            && should_continue(arguments)
     });
 }
 
 /// Returns the handler for a run that panics or hangs. It records the seed in the shard, and restarts the
 /// program.
-fn give_up(
+fn abort_handler(
     writer: &Arc<Mutex<ShardWriter>>,
     arguments: &FuzzArgs,
 ) -> impl Fn(u64, AbortReason) + Send + Sync + use<> {
@@ -162,11 +173,13 @@ fn give_up(
             AbortReason::Panic(place) => format!("panicked at {place}"),
             AbortReason::TimeLimit => "took longer than --run-limit".into(),
         };
-        complain(&format!("the run of seed {seed} {what}. It counts as a find, and the others go on."));
+        print_diagnostic(&format!(
+            "the run of seed {seed} {what}. It counts as a find, and the others go on."
+        ));
 
         writer.shard.given_up.push((Seed(seed), why));
-        if let Err(CliError::Message(why)) = writer.keep() {
-            complain(&why);
+        if let Err(CliError::Message(why)) = writer.save() {
+            print_diagnostic(&why);
             exit(2);
         }
 
@@ -175,12 +188,12 @@ fn give_up(
             let left = until.saturating_duration_since(Instant::now()).as_millis().max(1);
             words.extend(["--budget".into(), format!("{left}ms").into()]);
         }
-        start_again(&words)
+        restart_process(&words)
     }
 }
 
 /// Replaces this process with a new one, which is the only way to end a stuck thread.
-fn start_again(words: &[OsString]) -> ! {
+fn restart_process(words: &[OsString]) -> ! {
     let mut again = Command::new(env::current_exe().unwrap_or_else(|_| "wavetank".into()));
     again.args(words);
     #[cfg(unix)]
@@ -190,6 +203,8 @@ fn start_again(words: &[OsString]) -> ! {
         Ok(status) => exit(status.code().unwrap_or(2)),
         Err(why) => why,
     };
-    complain(&format!("the program can't start itself again ({why}). Start it again, and it goes on."));
+    print_diagnostic(&format!(
+        "the program can't start itself again ({why}). Start it again, and it goes on."
+    ));
     exit(2)
 }

@@ -1,8 +1,8 @@
 //! Converts the times in an experiment's settings to milliseconds, the only unit of an experiment's text.
 
-use crate::arguments::values::time;
+use crate::arguments::value_parsers::parse_time_us;
 use wavetank::sim::options::numbers::ms_text;
-use wavetank::sim::options::{self, Field};
+use wavetank::sim::options::{self, OptionField};
 
 /// The parameters of experiments that are times, besides the options of a run.
 const TIME_PARAMETERS: [&str; 7] = ["timeout", "limit", "every", "for", "within", "duration", "disk"];
@@ -24,9 +24,11 @@ pub fn convert_setting(setting: &str) -> String {
 
 fn is_time(name: &str) -> bool {
     TIME_PARAMETERS.iter().any(|known| known.eq_ignore_ascii_case(name))
-        || options::rows().filter(|row| matches!(row.field, Field::Time(_) | Field::Range(_))).any(|row| {
-            row.name.eq_ignore_ascii_case(name) || options::short(row.name).eq_ignore_ascii_case(name)
-        })
+        || options::rows()
+            .filter(|row| matches!(row.field, OptionField::Time(_) | OptionField::Range(_)))
+            .any(|row| {
+                row.name.eq_ignore_ascii_case(name) || options::short(row.name).eq_ignore_ascii_case(name)
+            })
 }
 
 /// Converts a time or a range of times. `None` if it needs no conversion, or is malformed.
@@ -43,5 +45,5 @@ fn convert_value(value: &str) -> Option<String> {
 
 fn convert_time(text: &str, default_unit: &str) -> Option<String> {
     let text = text.trim();
-    time(text).or_else(|_| time(&format!("{text}{default_unit}"))).ok().map(ms_text)
+    parse_time_us(text).or_else(|_| parse_time_us(&format!("{text}{default_unit}"))).ok().map(ms_text)
 }

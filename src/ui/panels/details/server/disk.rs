@@ -1,41 +1,43 @@
 //! The field that sets how long the writes of a server's disk take.
 
-use super::source::DiskFacts;
+use super::source::DiskSettingsView;
 use crate::i18n::say;
 use crate::raft::ServerId;
 use crate::sim::Action;
 use crate::sim::options::numbers::{range, range_text};
-use crate::ui::acts;
-use crate::ui::pieces::fields::value_of;
-use crate::ui::pieces::said::IntoHtml;
-use crate::ui::state::context::use_tank;
-use crate::ui::state::tank::Tone;
+use crate::ui::commands;
+use crate::ui::state::hooks::use_run_store;
+use crate::ui::state::run_store::NoticeKind;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct DiskProps {
+pub struct DiskSpeedFieldProps {
     /// The server that owns the disk.
     pub id: ServerId,
-    pub disk: DiskFacts,
+    pub disk: DiskSettingsView,
 }
 
 /// A field that sets the duration of writes on one server's disk.
 #[component]
-pub fn DiskSpeed(props: &DiskProps) -> Html {
-    let tank = use_tank();
-    let DiskProps { id: server, disk } = props.clone();
+pub fn DiskSpeedField(props: &DiskSpeedFieldProps) -> Html {
+    let run_store = use_run_store();
+    let DiskSpeedFieldProps { id: server, disk } = props.clone();
     let onchange = move |event: Event| {
         let text = value_of(&event);
         let own = if text.trim().is_empty() { Ok(None) } else { range(&text).map(Some) };
         match own {
-            Ok(fsync) => acts::act(&tank, Action::SetDisk { server, lies: disk.lies, fsync }),
+            Ok(fsync) => {
+                commands::dispatch_action(&run_store, Action::SetDisk { server, lies: disk.lies, fsync })
+            }
             Err(why) => {
-                tank.notify(Tone::Trouble, say!("panel-disk-unchanged", server, why));
+                run_store.notify(NoticeKind::Error, say!("panel-disk-unchanged", server, why));
             }
         }
     };
 
-    let DiskFacts { fsync, common, warnings, .. } = &props.disk;
+    let DiskSettingsView { fsync, common, warnings, .. } = &props.disk;
     let sentence = say!("panel-disk-speed-note").to_string();
     html! {
         <div class="option disk-speed">

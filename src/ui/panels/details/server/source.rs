@@ -1,54 +1,54 @@
 //! Reads the details of a server and its disk from the run.
 
 use crate::explain::span;
-use crate::i18n::{Arg, Said, say};
+use crate::i18n::{LocalizedText, TextArgument, say};
 use crate::questions::reset_by;
-use crate::raft::{Index, Mode, Pace, Role, RoleName, ServerId, Timer, TimerRange};
-use crate::sim::{Endpoint, Options, Server, World};
+use crate::raft::{CatchUpStatus, Index, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
+use crate::sim::{Endpoint, Server, SimOptions, World};
 use crate::timeline::Run;
-use crate::ui::panels::members;
-use crate::ui::state::tank::Tank;
-use crate::ui::words::{Line, clip, line, state_words};
+use crate::ui::labels::{LabelledValue, clip, line, state_label};
+use crate::ui::panels::membership;
+use crate::ui::state::run_store::RunStore;
 
 /// The data that the details panel shows for a server.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ServerFacts {
+pub struct ServerDetailsView {
     /// The summary: role, known leader, timers and disk activity.
-    pub lines: Vec<Line>,
+    pub lines: Vec<LabelledValue>,
     /// The persistent state of Figure 2.
-    pub kept: Vec<Line>,
+    pub persistent: Vec<LabelledValue>,
     /// The volatile state, which a crash loses.
-    pub memory: Vec<Line>,
-    pub peers: Vec<Peer>,
+    pub volatile: Vec<LabelledValue>,
+    pub peers: Vec<PeerRowView>,
     pub store: Vec<(String, String)>,
     pub leads: bool,
-    pub disk: DiskFacts,
+    pub disk: DiskSettingsView,
 }
 
 /// The selected server's links to one peer, and its replication progress there.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Peer {
+pub struct PeerRowView {
     pub id: ServerId,
     /// On a leader: nextIndex, matchIndex and the replication mode for this peer.
-    pub progress: Option<(Index, Index, Said)>,
+    pub progress: Option<(Index, Index, LocalizedText)>,
     pub cut_to: bool,
     pub cut_from: bool,
 }
 
 /// Returns the current details of server `id`, or `None` if it does not exist.
-pub fn facts(tank: &Tank, id: ServerId) -> Option<ServerFacts> {
-    tank.with(|run| facts_in(run, id))
+pub fn server_view(run_store: &RunStore, id: ServerId) -> Option<ServerDetailsView> {
+    run_store.with_run(|run| server_view_in(run, id))
 }
 
-pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
+pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
     let world = run.world();
     let server = world.server(id)?;
     let node = &server.node;
-    let brief = server.brief();
-    let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), Arg::from);
+    let brief = server.summary();
+    let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), TextArgument::from);
 
-    let mut lines: Vec<Line> = vec![line(say!("panel-line-state"), state_words(world, server))];
-    let (mut kept, mut memory): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
+    let mut lines: Vec<LabelledValue> = vec![line(say!("panel-line-state"), state_label(world, server))];
+    let (mut kept, mut memory): (Vec<LabelledValue>, Vec<LabelledValue>) = (Vec::new(), Vec::new());
     if world.is_black_box() {
         lines.extend(server.up.then(|| line(say!("panel-line-term"), brief.term)));
         lines.push(line(say!("panel-table-applied"), brief.applied));
@@ -59,8 +59,8 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         lines.extend(timer_lines(run, server));
 
         let disk = &server.disk.durable;
-        let end = |index, term| Arg::from(say!("panel-log-end", index, term));
-        let both = |disk: Arg, memory: Arg| {
+        let end = |index, term| TextArgument::from(say!("panel-log-end", index, term));
+        let both = |disk: TextArgument, memory: TextArgument| {
             let same = disk == memory || !server.up;
             if same { disk } else { say!("panel-on-disk", disk, memory).into() }
         };
@@ -80,7 +80,10 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     }
 
     if let Some((from, at_us)) = server.heard {
-        lines.push(line(say!("panel-line-heard"), say!("panel-heard", from, at = Arg::Moment(at_us))));
+        lines.push(line(
+            say!("panel-line-heard"),
+            say!("panel-heard", from, at = TextArgument::Moment(at_us)),
+        ));
     }
     lines.extend(disk_lines(world, server));
     if !server.waiting.is_empty() {
@@ -88,7 +91,7 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
     }
 
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
-    let peers = world.ids().filter(|peer| *peer != id).map(|peer| Peer {
+    let peers = world.ids().filter(|peer| *peer != id).map(|peer| PeerRowView {
         id: peer,
         progress: node
             .progress(peer)
@@ -98,19 +101,19 @@ pub fn facts_in(run: &Run, id: ServerId) -> Option<ServerFacts> {
         cut_from: cut(peer, id),
     });
 
-    Some(ServerFacts {
+    Some(ServerDetailsView {
         lines,
-        kept,
-        memory,
+        persistent: kept,
+        volatile: memory,
         peers: peers.collect(),
-        disk: DiskFacts::of(world, server),
+        disk: DiskSettingsView::of(world, server),
         store: server.store.iter().map(|(k, v)| (clip(k, 24), clip(v, 48))).take(12).collect(),
         leads: server.up && brief.role == RoleName::Leader,
     })
 }
 
 /// Lists the running timers, and the reason for the election timer's last reset.
-fn timer_lines(run: &Run, server: &Server) -> Vec<Line> {
+fn timer_lines(run: &Run, server: &Server) -> Vec<LabelledValue> {
     let timers = [
         (Timer::Election, say!("panel-line-election-timer")),
         (Timer::Heartbeat, say!("panel-line-heartbeat-timer")),
@@ -120,23 +123,24 @@ fn timer_lines(run: &Run, server: &Server) -> Vec<Line> {
     ];
     let running = |(timer, name)| {
         let running = server.timer(timer)?;
-        let at = Arg::Moment(running.fires_us);
+        let at = TextArgument::Moment(running.fires_us);
         if timer != Timer::Election {
             return Some(line(name, say!("panel-runs-out", at)));
         }
 
         let (why, from) = reset_by(run, server.node.id(), &running);
-        let (from, reset) = (from.map_or_else(|| "".into(), Arg::from), Arg::Moment(running.from_us));
+        let (from, reset) =
+            (from.map_or_else(|| "".into(), TextArgument::from), TextArgument::Moment(running.from_us));
         Some(line(name, say!("panel-expires", at, reset, why, from)))
     };
     timers.into_iter().filter_map(running).collect()
 }
 
 /// Lists the server's configuration, its count of votes or copies, and whether it withholds its vote.
-fn membership_lines(server: &Server) -> Vec<Line> {
+fn membership_lines(server: &Server) -> Vec<LabelledValue> {
     let node = &server.node;
     let configuration = node.configuration();
-    let mut lines: Vec<Line> = Vec::new();
+    let mut lines: Vec<LabelledValue> = Vec::new();
     if configuration.is_joint() {
         lines.push(line(say!("panel-line-old-voters"), configuration.outgoing));
         lines.push(line(say!("panel-line-new-voters"), configuration.voters));
@@ -149,10 +153,10 @@ fn membership_lines(server: &Server) -> Vec<Line> {
 
     match node.role() {
         Role::Candidate { granted, .. } => {
-            lines.extend(members::counts(configuration, &say!("panel-votes"), *granted));
+            lines.extend(membership::majority_count_lines(configuration, &say!("panel-votes"), *granted));
         }
         Role::PreCandidate { granted, .. } => {
-            lines.extend(members::counts(configuration, &say!("panel-pre-votes"), *granted));
+            lines.extend(membership::majority_count_lines(configuration, &say!("panel-pre-votes"), *granted));
         }
         Role::Leader(leading) if configuration.is_joint() => {
             let last = node.log().last_index();
@@ -161,27 +165,31 @@ fn membership_lines(server: &Server) -> Vec<Line> {
                 own || leading.progress[id.slot()].matched >= last
             };
             let have = configuration.members().iter().filter(has).collect();
-            lines.extend(members::counts(configuration, &say!("panel-copies", index = last), have));
+            lines.extend(membership::majority_count_lines(
+                configuration,
+                &say!("panel-copies", index = last),
+                have,
+            ));
         }
         _ => {}
     }
 
     if let Some(timer) = server.timer(Timer::Stickiness).filter(|_| node.hears_leader()) {
-        let until = Arg::Moment(timer.fires_us);
+        let until = TextArgument::Moment(timer.fires_us);
         lines.push(line(say!("panel-line-stickiness"), say!("panel-stickiness", until)));
     }
     lines
 }
 
 /// Lists a leader's lease, pending reads, leadership transfer and catch-up round.
-fn leader_lines(server: &Server) -> Vec<Line> {
+fn leader_lines(server: &Server) -> Vec<LabelledValue> {
     let Some(leading) = server.node.leadership() else { return Vec::new() };
-    let mut lines: Vec<Line> = Vec::new();
+    let mut lines: Vec<LabelledValue> = Vec::new();
     let held = |(timer, lease): (Timer, _)| {
         (lease == crate::raft::Lease::Held).then(|| server.timer(timer))?.map(|running| running.fires_us)
     };
     if let Some(until_us) = Timer::LEASES.into_iter().zip(leading.leases).filter_map(held).max() {
-        lines.push(line(say!("panel-line-lease"), Arg::Moment(until_us)));
+        lines.push(line(say!("panel-line-lease"), TextArgument::Moment(until_us)));
     }
 
     if !leading.reads.is_empty() {
@@ -196,7 +204,9 @@ fn leader_lines(server: &Server) -> Vec<Line> {
 
     if let Some(up) = leading.catch_up {
         let state = match up.pace {
-            Pace::CaughtUp => say!("panel-caught-up", servers = up.servers, change = up.change.to_string()),
+            CatchUpStatus::CaughtUp => {
+                say!("panel-caught-up", servers = up.servers, change = up.change.to_string())
+            }
             _ => say!("panel-catching-up", servers = up.servers, round = up.round, index = up.target),
         };
         lines.push(line(say!("panel-line-catch-up"), state));
@@ -205,7 +215,7 @@ fn leader_lines(server: &Server) -> Vec<Line> {
 }
 
 /// Describes the snapshot on the server's disk, if any.
-fn snapshot_line(server: &Server) -> Option<Line> {
+fn snapshot_line(server: &Server) -> Option<LabelledValue> {
     let snapshot = server.disk.durable.snapshot.as_ref()?;
     let (index, term) = (snapshot.index, snapshot.term);
     let size = say!("panel-bytes", bytes = snapshot.data.len());
@@ -213,8 +223,8 @@ fn snapshot_line(server: &Server) -> Option<Line> {
 }
 
 /// Lists a partly received snapshot, and the client sessions of the state machine.
-fn machine_lines(server: &Server) -> Vec<Line> {
-    let mut lines: Vec<Line> = Vec::new();
+fn machine_lines(server: &Server) -> Vec<LabelledValue> {
+    let mut lines: Vec<LabelledValue> = Vec::new();
     if let Some((index, bytes)) = server.node.incoming() {
         let size = say!("panel-bytes", bytes);
         lines.push(line(say!("panel-line-incoming"), say!("panel-incoming", index, size)));
@@ -233,11 +243,11 @@ fn machine_lines(server: &Server) -> Vec<Line> {
 }
 
 /// Describes how a leader replicates to `peer`.
-fn mode_text(server: &Server, peer: ServerId, mode: Mode) -> Said {
+fn mode_text(server: &Server, peer: ServerId, mode: ReplicationMode) -> LocalizedText {
     match mode {
-        Mode::Probe { .. } => say!("panel-mode-probe"),
-        Mode::Replicate => say!("panel-mode-replicate"),
-        Mode::Snapshot { offset } => {
+        ReplicationMode::Probe { .. } => say!("panel-mode-probe"),
+        ReplicationMode::Replicate => say!("panel-mode-replicate"),
+        ReplicationMode::Snapshot { offset } => {
             let sending = server.node.leadership().and_then(|leading| leading.sending.get(&peer));
             say!("panel-mode-sending", offset, bytes = sending.map_or(0, |snapshot| snapshot.data.len()))
         }
@@ -246,7 +256,7 @@ fn mode_text(server: &Server, peer: ServerId, mode: Mode) -> Said {
 
 /// The settings of one server's disk.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DiskFacts {
+pub struct DiskSettingsView {
     /// Whether the disk acknowledges writes before they are durable.
     pub lies: bool,
     /// This disk's write time, if it overrides the default.
@@ -257,19 +267,19 @@ pub struct DiskFacts {
     pub warnings: Vec<String>,
 }
 
-impl DiskFacts {
-    fn of(world: &World, server: &Server) -> DiskFacts {
-        let options: &Options = world.options();
+impl DiskSettingsView {
+    fn of(world: &World, server: &Server) -> DiskSettingsView {
+        let options: &SimOptions = world.options();
         let (lies, fsync) = (server.disk.lies, server.disk.fsync);
         let warnings = fsync.map(|range| options.warnings_of_disk(range)).unwrap_or_default();
-        DiskFacts { lies, fsync, common: options.fsync, warnings }
+        DiskSettingsView { lies, fsync, common: options.fsync, warnings }
     }
 }
 
 /// Lists the disk's pending writes, custom write time and stall, where present.
-fn disk_lines(world: &World, server: &Server) -> Vec<Line> {
+fn disk_lines(world: &World, server: &Server) -> Vec<LabelledValue> {
     let disk = &server.disk;
-    let mut lines: Vec<Line> = Vec::new();
+    let mut lines: Vec<LabelledValue> = Vec::new();
     if !disk.queue.is_empty() {
         lines.push(line(say!("panel-line-disk"), say!("panel-disk-writes", count = disk.queue.len())));
     }
@@ -277,7 +287,7 @@ fn disk_lines(world: &World, server: &Server) -> Vec<Line> {
         lines.push(line(say!("panel-line-write-time"), say!("panel-disk-own", time = span(range))));
     }
     if disk.stalls_until_us > world.now_us() {
-        let until = Arg::Moment(disk.stalls_until_us);
+        let until = TextArgument::Moment(disk.stalls_until_us);
         lines.push(line(say!("panel-line-stall"), say!("panel-disk-stall", until)));
     }
     lines

@@ -1,19 +1,19 @@
 //! Draws a server's decision with the values that it compared, such as two terms or a count of votes.
 
-pub mod piece;
+pub mod append_entries;
 pub mod source;
 pub mod view;
 
 use crate::i18n::say;
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::browser::hooks::use_styles;
-use crate::ui::picture::geometry::{Room, RowSize};
-use crate::ui::picture::layers::{Layers, PictureLayer};
-use crate::ui::picture::logs::columns::Columns;
-use crate::ui::picture::logs::view::{Ghost, Row};
-use crate::ui::picture::majority::Count;
-use crate::ui::state::context::{use_tank, use_view_of};
-use crate::ui::words::term_class;
+use crate::ui::labels::term_class;
+use crate::ui::picture::geometry::{LogRowSize, PixelSize};
+use crate::ui::picture::lesson_layers::{LessonLayers, PictureLayer};
+use crate::ui::picture::logs::columns::LogColumns;
+use crate::ui::picture::logs::view::{DeletedEntry, LogRowView};
+use crate::ui::picture::majority::MajorityCount;
+use crate::ui::state::hooks::{use_run_store, use_view_of};
 use std::rc::Rc;
 use view::{ComparedValue, DrawnComparison, DrawnDecision, QuorumTally};
 use yew::prelude::*;
@@ -50,7 +50,7 @@ fn draw_comparison(DrawnComparison { theirs, sign, own, is_vote, is_accepted }: 
 
 fn draw_tally(&QuorumTally { server, index, counted, voters, outgoing }: &QuorumTally) -> Html {
     let draw_group = |(group, voters): (&str, ServerSet)| {
-        let count = Count::new(counted, voters);
+        let count = MajorityCount::new(counted, voters);
         let verdict = if count.have >= count.needs() { "good" } else { "open" };
         html! {
             <span class="tally">
@@ -69,20 +69,21 @@ fn draw_tally(&QuorumTally { server, index, counted, voters, outgoing }: &Quorum
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DecisionBandProps {
-    pub layers: Rc<Layers>,
+    pub layers: Rc<LessonLayers>,
 }
 
 /// Below a lesson's picture: the two tallies of joint consensus, or the last decision if there are no logs to draw it in.
 #[component]
 pub fn DecisionBand(props: &DecisionBandProps) -> Html {
-    let tank = use_tank();
-    let decision = use_view_of(tank, Rc::clone(&props.layers), |tank, layers| {
-        let latest = source::list_decisions(tank, Some(layers)).into_iter().map(|(_, decision)| decision);
+    let run_store = use_run_store();
+    let decision = use_view_of(run_store, Rc::clone(&props.layers), |run_store, layers| {
+        let latest =
+            source::list_decisions(run_store, Some(layers)).into_iter().map(|(_, decision)| decision);
         let mut lines = latest.filter(|it| matches!(it, DrawnDecision::Compare(_) | DrawnDecision::Count(_)));
         // Prefer the counts with which a server has just won an election or committed an entry.
         let decided =
             lines.clone().find(|it| matches!(it, DrawnDecision::Count(tally) if !tally.outgoing.is_empty()));
-        let counting = || source::read_joint_tally(tank).map(DrawnDecision::Count);
+        let counting = || source::read_joint_tally(run_store).map(DrawnDecision::Count);
         decided.or_else(counting).or_else(|| lines.next().filter(|_| !layers.shows(PictureLayer::Logs)))
     });
     html! { <div class="decision-band">{ for decision.as_ref().as_ref().and_then(draw_line) }</div> }
@@ -91,11 +92,11 @@ pub fn DecisionBand(props: &DecisionBandProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogDecisionsProps {
     pub decisions: Rc<Vec<(ServerId, DrawnDecision)>>,
-    pub rows: Rc<Vec<Rc<Row>>>,
-    pub ghosts: Rc<Vec<Ghost>>,
-    pub columns: Rc<Columns>,
-    pub size: RowSize,
-    pub room: Room,
+    pub rows: Rc<Vec<Rc<LogRowView>>>,
+    pub ghosts: Rc<Vec<DeletedEntry>>,
+    pub columns: Rc<LogColumns>,
+    pub size: LogRowSize,
+    pub room: PixelSize,
 }
 
 /// An overlay on the logs that shows each server's last decision in the gap below its row.
@@ -108,21 +109,24 @@ pub fn LogDecisions(
     cells.dedup();
     let has_room = size.gap() >= GAP_MIN;
     let find_decision =
-        |row: &Row| decisions.iter().find(|(id, _)| *id == row.id && has_room).map(|(_, it)| it);
+        |row: &LogRowView| decisions.iter().find(|(id, _)| *id == row.id && has_room).map(|(_, it)| it);
 
-    let draw_row = |(n, row): (usize, &Rc<Row>)| {
+    let draw_row = |(n, row): (usize, &Rc<LogRowView>)| {
         let aligned = match find_decision(row) {
-            Some(DrawnDecision::Append(it)) => piece::draw_piece(it, columns, size, &row.haunted_by(ghosts)),
-            Some(DrawnDecision::Next(it)) => piece::draw_next(*it, columns, size),
+            Some(DrawnDecision::Append(it)) => {
+                append_entries::draw_append_entries(it, columns, size, &row.deleted_entries(ghosts))
+            }
+            Some(DrawnDecision::Next(it)) => append_entries::draw_next(*it, columns, size),
             _ => Html::default(),
         };
         let own = cells.iter().filter(|(id, ..)| *id == row.id);
-        let marks =
-            own.filter_map(|(_, index, is_counted)| piece::mark_cell(*index, *is_counted, columns, size));
+        let marks = own.filter_map(|(_, index, is_counted)| {
+            append_entries::mark_cell(*index, *is_counted, columns, size)
+        });
         html! { <g data-decided={row.id.to_string()} transform={format!("translate(0 {})", size.top(n))}>{ aligned }{ for marks }</g> }
     };
 
-    let place_line = |(n, row): (usize, &Rc<Row>)| {
+    let place_line = |(n, row): (usize, &Rc<LogRowView>)| {
         let line = draw_line(find_decision(row)?)?;
         let width = room.width - columns.left - 4.0;
         let style = format!(

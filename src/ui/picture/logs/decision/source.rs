@@ -1,18 +1,20 @@
 //! Reads decisions from the events of the run.
 
-use super::view::{ComparedValue, DrawnComparison, DrawnDecision, LogPiece, NextIndexMove, QuorumTally};
-use crate::explain::{Claim, Scene, is_routine, sentence};
-use crate::i18n::{Said, say};
-use crate::raft::{
-    AppendOutcome, Body, Configuration, Entry, Guard, Index, Message, Role, RoleName, Rule, ServerId,
-    ServerSet, Term, Value,
+use super::view::{
+    AppendEntriesView, ComparedValue, DrawnComparison, DrawnDecision, NextIndexMove, QuorumTally,
 };
-use crate::sim::{Content, Event, EventId, Server, What};
+use crate::explain::{SentenceClaim, TraceContext, is_routine, sentence};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{
+    AppendOutcome, Configuration, Entry, Guard, GuardValue, Index, Message, MessageBody, Role, RoleName,
+    Rule, ServerId, ServerSet, Term,
+};
+use crate::sim::{Event, EventId, EventKind, PacketContent, Server};
 use crate::timeline::Run;
-use crate::ui::picture::layers::{Layers, PictureLayer};
-use crate::ui::picture::logs::view::Cell;
-use crate::ui::state::tank::Tank;
-use crate::ui::words::command_text;
+use crate::ui::labels::command_text;
+use crate::ui::picture::lesson_layers::{LessonLayers, PictureLayer};
+use crate::ui::picture::logs::view::LogCellView;
+use crate::ui::state::run_store::RunStore;
 
 /// The number of latest events that are searched for decisions.
 const EVENTS_MAX: usize = 2000;
@@ -21,18 +23,22 @@ const ENTRIES_MAX: usize = 24;
 
 /// Returns each server's last decision since the user's last move, latest first. In a lesson with a running
 /// clock, the whole step counts as that move.
-pub fn list_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, DrawnDecision)> {
-    if layers.is_none() && tank.move_start().is_none() { Vec::new() } else { search_decisions(tank, layers) }
+pub fn list_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<(ServerId, DrawnDecision)> {
+    if layers.is_none() && run_store.move_start().is_none() {
+        Vec::new()
+    } else {
+        search_decisions(run_store, layers)
+    }
 }
 
-fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, DrawnDecision)> {
-    let is_manual = tank.is_manual();
-    let is_whole_step = layers.is_some() && (!is_manual || tank.playback().is_some());
-    let start = if is_whole_step { Some(0) } else { tank.move_start() };
-    let Some(start) = start.filter(|_| is_manual || !tank.is_playing()) else { return Vec::new() };
+fn search_decisions(run_store: &RunStore, layers: Option<&LessonLayers>) -> Vec<(ServerId, DrawnDecision)> {
+    let is_manual = run_store.is_manual();
+    let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
+    let start = if is_whole_step { Some(0) } else { run_store.move_start() };
+    let Some(start) = start.filter(|_| is_manual || !run_store.is_playing()) else { return Vec::new() };
     let start = start.max(layers.map_or(0, |layers| layers.since));
 
-    let mut found = tank.with_shown(|run| find_latest(run, start, is_whole_step && !is_manual));
+    let mut found = run_store.with_shown(|run| find_latest(run, start, is_whole_step && !is_manual));
     let Some(layers) = layers else { return found };
     found.retain_mut(|(_, decision)| match decision {
         DrawnDecision::Count(tally) => {
@@ -43,7 +49,10 @@ fn search_decisions(tank: &Tank, layers: Option<&Layers>) -> Vec<(ServerId, Draw
         }
         DrawnDecision::Next(_) => layers.shows(PictureLayer::Terms),
         DrawnDecision::Append(piece) => {
-            piece.entries.iter_mut().for_each(|cell| layers.fill(cell.index, cell.term, &mut cell.text));
+            piece
+                .entries
+                .iter_mut()
+                .for_each(|cell| layers.fill_command(cell.index, cell.term, &mut cell.text));
             layers.shows(PictureLayer::Terms)
         }
     });
@@ -89,21 +98,21 @@ fn find_latest(run: &Run, start: u64, skips_routine: bool) -> Vec<(ServerId, Dra
 }
 
 /// Returns the server that decided in an event and its decision, for a standalone figure.
-pub fn find_decision(tank: &Tank, event: EventId) -> Option<(ServerId, DrawnDecision)> {
-    tank.with(|run| {
+pub fn find_decision(run_store: &RunStore, event: EventId) -> Option<(ServerId, DrawnDecision)> {
+    run_store.with_run(|run| {
         let event = run.event(event)?;
         Some((event.server?, read_decision(run, event)?))
     })
 }
 
 /// The first index from which an event has replaced entries, if it has.
-pub fn find_deletion(tank: &Tank, event: EventId) -> Option<Index> {
-    let change = tank.event(event)?.change.clone()?;
+pub fn find_deletion(run_store: &RunStore, event: EventId) -> Option<Index> {
+    let change = run_store.event(event)?.change.clone()?;
     change.log_from.filter(|from| *from <= change.before.last_index)
 }
 
 /// During joint consensus, returns a candidate's votes, or else the copies of a leader's last entry.
-pub fn read_joint_tally(tank: &Tank) -> Option<QuorumTally> {
+pub fn read_joint_tally(run_store: &RunStore) -> Option<QuorumTally> {
     let read_tally = |server: &Server| {
         let node = &server.node;
         let last = node.log().last_index();
@@ -119,7 +128,7 @@ pub fn read_joint_tally(tank: &Tank) -> Option<QuorumTally> {
         Some(count(node.id(), index, counted, node.configuration()))
     };
 
-    tank.with_shown(|run| {
+    run_store.with_shown(|run| {
         let joint =
             run.world().servers().iter().filter(|server| server.up && server.node.configuration().is_joint());
         joint.filter_map(read_tally).min_by_key(|tally| tally.index.is_some())
@@ -135,7 +144,7 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
         return Some(DrawnDecision::Count(tally));
     }
 
-    let What::Delivered { content: Content::Raft(message), .. } = &event.what else { return None };
+    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else { return None };
     let find_guard = |rules: &[Rule]| event.guards.iter().find(|guard| rules.contains(&guard.rule));
     let stale =
         find_guard(&[Rule::RefuseStaleAppend, Rule::RefuseStaleVoteRequest]).filter(|it| it.refused());
@@ -145,8 +154,8 @@ fn read_decision(run: &Run, event: &Event) -> Option<DrawnDecision> {
     }
 
     match message.body {
-        Body::AppendEntries { .. } => read_piece(event, message).map(DrawnDecision::Append),
-        Body::AppendEntriesReply { prev_index, outcome, .. } if outcome != AppendOutcome::Stale => {
+        MessageBody::AppendEntries { .. } => read_append_entries(event, message).map(DrawnDecision::Append),
+        MessageBody::AppendEntriesReply { prev_index, outcome, .. } if outcome != AppendOutcome::Stale => {
             let to = run.world().server(message.to)?.node.progress(message.from)?.next;
             let moved = NextIndexMove { follower: message.from, from: prev_index.next(), to };
             (moved.from != moved.to).then_some(DrawnDecision::Next(moved))
@@ -163,15 +172,17 @@ fn read_tally(run: &Run, event: &Event) -> Option<QuorumTally> {
     }
 
     let configuration = &change.before.configuration;
-    sentence(event, Scene::of(run)).claims.iter().find_map(|claim| match *claim {
-        Claim::Copies { leader, index, on, .. } => Some(count(leader, Some(index), on, configuration)),
-        Claim::Votes { candidate, voters, .. } => Some(count(candidate, None, voters, configuration)),
+    sentence(event, TraceContext::of(run)).claims.iter().find_map(|claim| match *claim {
+        SentenceClaim::Copies { leader, index, on, .. } => {
+            Some(count(leader, Some(index), on, configuration))
+        }
+        SentenceClaim::Votes { candidate, voters, .. } => Some(count(candidate, None, voters, configuration)),
         _ => None,
     })
 }
 
 fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> {
-    let value = |server, kind: &str, text: Said, term, index| {
+    let value = |server, kind: &str, text: LocalizedText, term, index| {
         let title = say!("decision-value", server, kind).into();
         ComparedValue { server, title, text: text.to_string(), short: text.into(), term, index }
     };
@@ -186,11 +197,11 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
     let sign = |order: std::cmp::Ordering| ["<", "=", ">"][(order as i8 + 1) as usize];
 
     let (theirs, sign, own) = match (guard.left, guard.right) {
-        (Value::Term(asked), Value::Term(own)) => {
+        (GuardValue::Term(asked), GuardValue::Term(own)) => {
             (term(message.from, asked), sign(asked.cmp(&own)), term(message.to, own))
         }
         // Skip the comparison of two empty logs.
-        (Value::End(their_term, their_index), Value::End(own_term, own_index))
+        (GuardValue::End(their_term, their_index), GuardValue::End(own_term, own_index))
             if their_index.max(own_index).0 > 0 =>
         {
             (
@@ -199,7 +210,7 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
                 end(message.to, own_term, own_index),
             )
         }
-        (Value::Server(Some(vote)), _) => (
+        (GuardValue::Server(Some(vote)), _) => (
             ComparedValue {
                 short: say!("stage-message-word", kind = "vote").into(),
                 ..value(message.from, "asks", say!("decision-wants", vote = message.from), None, None)
@@ -210,24 +221,28 @@ fn read_comparison(message: &Message, guard: &Guard) -> Option<DrawnComparison> 
         _ => return None,
     };
 
-    let is_vote = !matches!(message.body, Body::AppendEntries { .. } | Body::InstallSnapshot { .. });
+    let is_vote =
+        !matches!(message.body, MessageBody::AppendEntries { .. } | MessageBody::InstallSnapshot { .. });
     Some(DrawnComparison { theirs, sign, own, is_vote, is_accepted: !guard.refused() })
 }
 
-fn read_piece(event: &Event, message: &Message) -> Option<LogPiece> {
-    let Body::AppendEntries { prev_index, prev_term, ref entries, .. } = message.body else { return None };
+fn read_append_entries(event: &Event, message: &Message) -> Option<AppendEntriesView> {
+    let MessageBody::AppendEntries { prev_index, prev_term, ref entries, .. } = message.body else {
+        return None;
+    };
     let find_guard = |rule| event.guards.iter().find(|guard| guard.rule == rule);
     let checks = [Some(find_guard(Rule::PrevLogIndex)?), find_guard(Rule::PrevLogTerm)];
     let is_unchecked = find_guard(Rule::HeartbeatChecked).is_some_and(Guard::broken);
 
-    let cell =
-        |(index, entry): (u64, &Entry)| Cell::new(Index(index), entry.term, command_text(&entry.payload));
-    (prev_index.0 > 0 || !entries.is_empty()).then(|| LogPiece {
+    let cell = |(index, entry): (u64, &Entry)| {
+        LogCellView::new(Index(index), entry.term, command_text(&entry.payload))
+    };
+    (prev_index.0 > 0 || !entries.is_empty()).then(|| AppendEntriesView {
         from: Some(message.from),
         prev_index,
         prev_term,
         own_term: checks[1]
-            .and_then(|guard| if let Value::EntryTerm(term) = guard.left { term } else { None }),
+            .and_then(|guard| if let GuardValue::EntryTerm(term) = guard.left { term } else { None }),
         entries: (prev_index.0 + 1..).zip(entries.iter()).take(ENTRIES_MAX).map(cell).collect(),
         is_accepted: is_unchecked || !checks.into_iter().flatten().any(Guard::refused),
     })
@@ -245,7 +260,9 @@ mod tests {
         };
         let since = play(format!("{start}\nmanual")).world().events();
         let describe = |(server, decision)| match decision {
-            DrawnDecision::Append(LogPiece { prev_index, prev_term, own_term, is_accepted, .. }) => {
+            DrawnDecision::Append(AppendEntriesView {
+                prev_index, prev_term, own_term, is_accepted, ..
+            }) => {
                 format!(
                     "{server}: at {prev_index}, {prev_term} for {:?}, {is_accepted}",
                     own_term.map(|term| term.0)

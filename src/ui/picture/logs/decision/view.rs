@@ -1,11 +1,11 @@
 //! A server's decision, with the values that its rules compared.
 
 use crate::raft::{Index, ServerId, ServerSet, Term};
-use crate::ui::picture::logs::view::Cell;
+use crate::ui::picture::logs::view::LogCellView;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum DrawnDecision {
-    Append(LogPiece),
+    Append(AppendEntriesView),
     Next(NextIndexMove),
     Compare(DrawnComparison),
     Count(QuorumTally),
@@ -13,13 +13,13 @@ pub enum DrawnDecision {
 
 /// An AppendEntries at its receiver (§5.3).
 #[derive(Clone, Debug, PartialEq)]
-pub struct LogPiece {
+pub struct AppendEntriesView {
     pub from: Option<ServerId>,
     pub prev_index: Index,
     pub prev_term: Term,
     /// The term of the receiver's entry at `prev_index`, if it has one.
     pub own_term: Option<Term>,
-    pub entries: Vec<Cell>,
+    pub entries: Vec<LogCellView>,
     pub is_accepted: bool,
 }
 

@@ -2,9 +2,9 @@
 
 use super::super::markdown::LAYERS;
 use super::super::markdown::{HEAD_2, keyword};
-use super::super::presentation::{Control, StepPresentation};
-use super::super::{Step, Thing};
-use super::Parser;
+use super::super::presentation::{LessonControl, StepPresentation};
+use super::super::{LessonStep, ReferenceTarget};
+use super::LessonParser;
 use crate::i18n::say;
 use crate::raft::{Index, Term};
 
@@ -28,16 +28,16 @@ fn read_value(item: &str) -> Option<(Index, Term, String)> {
     Some((Index(index.parse().ok()?), Term(term.parse().ok()?), value.trim().into()))
 }
 
-impl Parser<'_> {
+impl LessonParser<'_> {
     pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
         let Some(presentation) = &mut self.presentation else { return };
         match (name, value.to_lowercase().as_str()) {
             ("format", "2") => {}
-            ("format", _) => self.flaw(self.line, say!("lesson-other-format", found = value)),
+            ("format", _) => self.report(self.line, say!("lesson-other-format", found = value)),
             ("layout", "tour") => presentation.is_tour = true,
-            ("layout", _) => self.flaw(self.line, say!("lesson-move-usage", usage = "layout: tour")),
+            ("layout", _) => self.report(self.line, say!("lesson-move-usage", usage = "layout: tour")),
             ("extra", "rule") => presentation.asks_rule = true,
-            ("extra", _) => self.flaw(self.line, say!("lesson-move-usage", usage = "extra: rule")),
+            ("extra", _) => self.report(self.line, say!("lesson-move-usage", usage = "extra: rule")),
             _ => self.unknown("head", name, &HEAD_2),
         }
     }
@@ -46,18 +46,18 @@ impl Parser<'_> {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
             "show" => self.shown.layers = Some(items.filter_map(|item| self.layer(item)).collect()),
-            "point" => items.for_each(|item| match Thing::read(item) {
-                Some(Thing::Entry(server, index)) => self.shown.cells.push((server, index)),
-                _ => self.flaw(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),
+            "point" => items.for_each(|item| match ReferenceTarget::read(item) {
+                Some(ReferenceTarget::Entry(server, index)) => self.shown.cells.push((server, index)),
+                _ => self.report(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),
             }),
             "values" => items.for_each(|item| match read_value(item) {
                 Some(value) => self.shown.values.push(value),
                 None => {
-                    self.flaw(self.line, say!("lesson-move-usage", usage = "values: 2 of term 3 is x = 1"))
+                    self.report(self.line, say!("lesson-move-usage", usage = "values: 2 of term 3 is x = 1"))
                 }
             }),
             _ => {
-                let control = self.need(Control::read(rest, word == "slider"));
+                let control = self.ok_or_report(LessonControl::read(rest, word == "slider"));
                 self.shown.controls.extend(control);
             }
         }
@@ -71,11 +71,11 @@ impl Parser<'_> {
         layer
     }
 
-    pub(super) fn end_in_format_2(&mut self, ended: &mut Step) {
+    pub(super) fn end_in_format_2(&mut self, ended: &mut LessonStep) {
         let next = step(self.shown.layers.clone());
         let mut shown = std::mem::replace(&mut self.shown, next);
         if shown.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
-            self.flaw(ended.line, say!("lesson-play-not-alone"));
+            self.report(ended.line, say!("lesson-play-not-alone"));
         }
 
         let Some(presentation) = &mut self.presentation else { return };
@@ -83,7 +83,7 @@ impl Parser<'_> {
             shown.values.extend_from_slice(&before.values);
         }
         // The actions of the step's buttons are allowed, however the learner performs them.
-        let of_controls = shown.controls.iter().flat_map(Control::tools);
+        let of_controls = shown.controls.iter().flat_map(LessonControl::tools);
         ended.tools = shown.tools.clone().map(|tools| tools.into_iter().chain(of_controls).collect());
         presentation.steps.push(shown);
     }

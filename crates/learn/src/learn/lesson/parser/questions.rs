@@ -1,54 +1,54 @@
 //! Parses a question's extras: the kind of answer, points, order, and choices about the `start` state.
 
-use super::super::key::CHOICES_MAX;
-use super::super::script::goal_flaw;
-use super::super::{AnswerKind, Right, Step};
-use super::Parser;
+use super::super::answer_key::CHOICES_MAX;
+use super::super::script::goal_error;
+use super::super::{AnswerKind, ChoiceCorrectness, LessonStep};
+use super::LessonParser;
 use crate::explore;
 use crate::i18n::say;
-use crate::sim::notation::Pattern;
+use crate::sim::notation::StatePattern;
 
 /// The most points of a question or a task.
 const POINTS_MAX: u32 = 1000;
 
-impl Parser<'_> {
+impl LessonParser<'_> {
     /// `select:`, `number:`, `order:` or `points:`.
-    pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &Step) {
+    pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &LessonStep) {
         let usage = |usage: &str| say!("lesson-move-usage", usage);
         match (word, &step.question) {
             ("points", _) => self.points(rest, step),
-            (_, None) => self.flaw(self.line, say!("lesson-kind-without-question", word)),
+            (_, None) => self.report(self.line, say!("lesson-kind-without-question", word)),
             ("order", _) => {
                 // A word that is no number counts as a choice that does not exist.
                 let read = |word: &str| word.trim().parse().map_or(usize::MAX, |n: usize| n.wrapping_sub(1));
                 self.shown.order = rest.split(',').map(read).collect();
             }
             ("select", _) if rest == "all" => self.shown.answer_kind = AnswerKind::Several,
-            ("select", _) => self.flaw(self.line, usage("select: all")),
+            ("select", _) => self.report(self.line, usage("select: all")),
             _ if rest == "?" && self.assignment.is_some() => {
                 self.shown.answer_kind = AnswerKind::Number(None)
             }
             _ => {
-                let quantity = self.need(rest.parse().map_err(|why| goal_flaw(&why)));
+                let quantity = self.ok_or_report(rest.parse().map_err(|why| goal_error(&why)));
                 self.shown.answer_kind = AnswerKind::Number(quantity);
             }
         }
     }
 
     /// Parses `points:`, which applies to the question or the goals, whichever came last.
-    fn points(&mut self, rest: &str, step: &Step) {
+    fn points(&mut self, rest: &str, step: &LessonStep) {
         let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
-            return self.flaw(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
+            return self.report(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
         };
         match (step.question.as_ref().map(|it| it.line), step.goals.last().map(|it| it.line)) {
-            (None, None) => self.flaw(self.line, say!("lesson-points-for-nothing")),
+            (None, None) => self.report(self.line, say!("lesson-points-for-nothing")),
             (question, goal) if question > goal => self.shown.question_points = Some(points),
             _ => self.shown.goal_points = Some(points),
         }
     }
 
     /// Checks the step's question, and resolves its `reachable` and `impossible` choices.
-    pub(super) fn end_question(&mut self, step: &mut Step) {
+    pub(super) fn end_question(&mut self, step: &mut LessonStep) {
         if let Some(opening) = &step.opening {
             self.start = opening.start.clone();
         }
@@ -56,12 +56,12 @@ impl Parser<'_> {
         let Some(question) = &mut step.question else { return };
         let (line, choices) = (question.line, question.choices.len());
         match self.shown.answer_kind {
-            AnswerKind::Number(_) if choices > 0 => self.flaw(line, say!("lesson-number-with-choices")),
+            AnswerKind::Number(_) if choices > 0 => self.report(line, say!("lesson-number-with-choices")),
             AnswerKind::Several if choices > CHOICES_MAX => {
-                self.flaw(line, say!("lesson-too-many-choices", most = CHOICES_MAX));
+                self.report(line, say!("lesson-too-many-choices", most = CHOICES_MAX));
             }
             AnswerKind::One | AnswerKind::Several if choices < 2 => {
-                self.flaw(line, say!("lesson-too-few-choices"))
+                self.report(line, say!("lesson-too-few-choices"))
             }
             _ => {}
         }
@@ -71,10 +71,10 @@ impl Parser<'_> {
         if order.is_empty() {
             self.shown.order = (0..choices).collect();
         } else if !has_each_once {
-            self.flaw(line, say!("lesson-wrong-order", choices));
+            self.report(line, say!("lesson-wrong-order", choices));
         }
         if question.because.is_empty() && self.assignment.is_none() {
-            self.flaw(line, say!("lesson-no-reason"));
+            self.report(line, say!("lesson-no-reason"));
         }
 
         let claims = std::mem::take(&mut self.claims);
@@ -82,11 +82,11 @@ impl Parser<'_> {
             return;
         }
         let Some(is_reachable) = self.start.shorthand().and_then(is_reachable) else {
-            return self.flaw(line, say!("lesson-reachability-unknown"));
+            return self.report(line, say!("lesson-reachability-unknown"));
         };
         for choice in &mut question.choices {
             if let Some((_, claim)) = claims.iter().find(|(line, _)| *line == choice.line) {
-                choice.right = Right::Stated(*claim == is_reachable);
+                choice.right = ChoiceCorrectness::Stated(*claim == is_reachable);
             }
         }
     }
@@ -94,6 +94,6 @@ impl Parser<'_> {
 
 /// Whether Raft can reach a state as it was typed, if that is known without a search.
 fn is_reachable(text: &str) -> Option<bool> {
-    let answer = explore::answer(&Pattern::parse_shorthand(text).ok()?);
+    let answer = explore::check_reachability(&StatePattern::parse_shorthand(text).ok()?);
     if answer.objections.is_empty() { answer.steps.map(|_| true) } else { Some(false) }
 }

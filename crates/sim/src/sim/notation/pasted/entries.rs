@@ -1,10 +1,10 @@
 //! Rewrites each pasted log as a plain list of terms, which the shorthand parser can read.
 
-use super::super::spelling::EMPTY;
+use super::super::shorthand_parser::EMPTY;
 use super::super::{read_number, read_terms, write_terms};
-use super::row::ServerRow;
+use super::server_row::PastedServerRow;
 use super::table::GAP;
-use crate::i18n::{Said, say};
+use crate::i18n::{LocalizedText, say};
 use crate::raft::Term;
 
 /// What tables and slides put into a cell without an entry.
@@ -13,10 +13,10 @@ const GAPS: [&str; 7] = [GAP, "__", "-", "–", "—", ".", "∅"];
 /// Rewrites the log of each row, and returns the index of the first entry. `heading` is the first number in
 /// the header row of indexes, if there is one.
 pub(super) fn rewrite(
-    rows: &mut [ServerRow],
+    rows: &mut [PastedServerRow],
     heading: Option<u64>,
-    notes: &mut Vec<Said>,
-) -> Result<u64, Said> {
+    notes: &mut Vec<LocalizedText>,
+) -> Result<u64, LocalizedText> {
     let logs: Vec<Vec<EntryFields>> = rows.iter().map(|row| entries(&row.log)).collect();
     let has_fields = |log: &Vec<EntryFields>| {
         log.iter().any(|entry| entry.term.is_some())
@@ -84,7 +84,7 @@ fn list(log: &str) -> Vec<String> {
 
 /// Decides whether a lone `12` is one entry or two, when other logs have spaces between their terms. It is
 /// one entry if that term is near the other logs' terms.
-fn disambiguate(word: &mut String, spaced: &[u64], server: &str, notes: &mut Vec<Said>) {
+fn disambiguate(word: &mut String, spaced: &[u64], server: &str, notes: &mut Vec<LocalizedText>) {
     let (Some(number), Some(highest)) = (read_number(word), spaced.iter().max()) else { return };
     let is_log = read_terms(word).is_some_and(|terms| terms.is_sorted());
     let is_one = spaced.contains(&number) || number < highest + 10 && (*highest > 9 || !is_log);
@@ -132,7 +132,7 @@ fn entries(log: &str) -> Vec<EntryFields> {
     }
 
     let is_one_list = matches!(groups[..], [one] if one.matches(':').count() > 1 || one.matches('.').count() > 1
-        || one.split([',', ' ']).filter(|word| super::facts::is_entry_term(word)).count() > 1);
+        || one.split([',', ' ']).filter(|word| super::server_facts::is_entry_term(word)).count() > 1);
     let text = if is_one_list { groups[0] } else { &outside };
     if !is_one_list && !outside.contains(|letter: char| letter.is_ascii_digit()) {
         return groups
@@ -174,11 +174,11 @@ fn fields(text: &str, is_group: bool) -> EntryFields {
 }
 
 fn rewrite_fields(
-    rows: &mut [ServerRow],
+    rows: &mut [PastedServerRow],
     logs: &[Vec<EntryFields>],
     heading: Option<u64>,
-    notes: &mut Vec<Said>,
-) -> Result<u64, Said> {
+    notes: &mut Vec<LocalizedText>,
+) -> Result<u64, LocalizedText> {
     // Finds the first value of a column that counts up in every log, and so may hold the indexes.
     let start_of = |column: &dyn Fn(&EntryFields) -> Option<u64>| {
         let first = column(logs.iter().flatten().next()?)?;
@@ -214,7 +214,7 @@ fn rewrite_fields(
         let term = |entry: &EntryFields| {
             // `numbers` holds no signs, so it must not supply the term of an entry with a negative field.
             let is_negative =
-                entry.text.split([',', ':', ';']).map(str::trim).any(super::facts::starts_negative);
+                entry.text.split([',', ':', ';']).map(str::trim).any(super::server_facts::starts_negative);
             let unlabelled = if is_negative { None } else { entry.numbers.get(column).copied() };
             let term = entry.term.or(unlabelled).filter(|term| *term > 0);
             term.map(Term)

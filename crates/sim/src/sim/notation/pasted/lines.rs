@@ -1,7 +1,7 @@
 //! Finds the text of each server among headings, bullets, remarks and prose.
 
 use super::super::read_number;
-use super::facts;
+use super::server_facts;
 use super::table::{self, first_word};
 
 /// The words that may label a header row of log indexes.
@@ -33,7 +33,7 @@ const INDEX_WORDS: [&str; 22] = [
 const REMARK_SIGNS: [&str; 12] = ["<-", "<=", "←", "⬅", " //", " #", " -- ", "—", " - ", " – ", "->", "→"];
 
 /// A pasted text, split into one row for each server.
-pub(super) struct Layout {
+pub(super) struct PastedRows {
     /// The text of each server, and the remark after it.
     pub(super) rows: Vec<(String, String)>,
     /// The first number in the header row of indexes, if there is one.
@@ -41,11 +41,11 @@ pub(super) struct Layout {
     pub(super) ignored: Vec<String>,
 }
 
-pub(super) fn split(text: &str) -> Layout {
-    let plain = plain(text);
+pub(super) fn split(text: &str) -> PastedRows {
+    let plain = normalize_punctuation(text);
     let lines = table::flatten(plain.lines().filter(|line| !is_decoration(line)).collect());
 
-    let mut layout = Layout { rows: Vec::new(), first_index: None, ignored: Vec::new() };
+    let mut layout = PastedRows { rows: Vec::new(), first_index: None, ignored: Vec::new() };
     let mut heading = "";
     for (number, line) in lines.iter().enumerate() {
         let filled = table::mark_gaps(line, heading);
@@ -75,7 +75,7 @@ pub(super) fn split(text: &str) -> Layout {
 }
 
 /// Converts the punctuation of word processors and Chinese keyboards to ASCII, and strips Markdown.
-fn plain(text: &str) -> String {
+fn normalize_punctuation(text: &str) -> String {
     let ascii = |letter: char| match letter {
         '\r' => '\n',
         '、' => ',',
@@ -116,11 +116,11 @@ fn without_bullet(line: &str) -> &str {
 fn split_remark(line: &str) -> (&str, &str) {
     let after = |at: usize| line[at..].trim_start_matches(|sign: char| " <=-←⬅/#—–>→".contains(sign));
     let is_remark = |at: &usize| {
-        depth(&line[..*at]) == 0
+        bracket_depth(&line[..*at]) == 0
             && line[..*at].ends_with(|last: char| !last.is_alphabetic())
             && after(*at).starts_with(|first: char| first.is_alphabetic() || first == '(')
             && !after(*at).contains(['/', ';'])
-            && !facts::is_entry_term(first_word(after(*at)))
+            && !server_facts::is_entry_term(first_word(after(*at)))
     };
 
     let signs = REMARK_SIGNS.iter().flat_map(|sign| line.match_indices(sign).map(|(at, _)| at));
@@ -132,7 +132,7 @@ fn split_remark(line: &str) -> (&str, &str) {
 }
 
 /// How many brackets are open at the end of a text.
-pub(super) fn depth(text: &str) -> usize {
+pub(super) fn bracket_depth(text: &str) -> usize {
     text.matches(['(', '[', '{']).count().saturating_sub(text.matches([')', ']', '}']).count())
 }
 
@@ -152,7 +152,7 @@ fn is_prose(line: &str) -> bool {
 
 /// Returns the first number of a header row of indexes. A line is one if its numbers count up, and it is
 /// labelled "index" or precedes all servers.
-fn first_index(line: &str, layout: &Layout, is_last: bool) -> Option<u64> {
+fn first_index(line: &str, layout: &PastedRows, is_last: bool) -> Option<u64> {
     let words = line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let (numbers, names): (Vec<&str>, Vec<&str>) = words.partition(|word| read_number(word).is_some());
     let names: Vec<String> = names.iter().map(|name| name.to_lowercase()).collect();
@@ -186,7 +186,7 @@ fn continuation<'a>(line: &'a str, above: &str) -> Option<&'a str> {
     match word.to_lowercase().as_str() {
         "term" | "terms" if is_list => Some(rest),
         "log" | "logs" | "entries" if !rest.starts_with(char::is_alphabetic) => Some(rest),
-        _ => (is_log || facts::is_field(word)).then_some(line),
+        _ => (is_log || server_facts::is_field(word)).then_some(line),
     }
 }
 
@@ -196,7 +196,7 @@ fn parts(line: &str) -> Vec<&str> {
         let (rest, word) = (rest.trim_start(), first_word(rest));
         let is_bracketed = rest.starts_with('(') && rest[1..].starts_with(char::is_alphabetic);
         let word = if is_bracketed { first_word(&rest[1..]) } else { word };
-        word.starts_with(char::is_alphabetic) && !facts::continues_row(word, rest)
+        word.starts_with(char::is_alphabetic) && !server_facts::continues_row(word, rest)
     };
 
     let mut open = 0_usize;

@@ -3,18 +3,18 @@
 //! Nothing is dropped or guessed silently: what is left aside, and each ambiguous spelling, gets a note or an error.
 
 mod entries;
-mod facts;
 mod lines;
-mod row;
+mod server_facts;
+mod server_row;
 mod table;
 
 use super::server_pattern::ServerPattern;
-use super::{read_number, spelling};
+use super::{read_number, shorthand_parser};
 use crate::collections::sort_by_key;
-use crate::i18n::{Said, all, say};
+use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, RoleName, ServerId, Term};
 use crate::spelling::shortened_to;
-use row::ServerRow;
+use server_row::PastedServerRow;
 
 /// In a recording's start state, separates the shorthand from the text that the user typed.
 pub(super) const TYPED: &str = "\n# typed:\n";
@@ -23,14 +23,14 @@ const QUOTED_MAX: usize = 6;
 const QUOTE_LENGTH_MAX: usize = 60;
 
 /// Parses pasted text. Returns the servers, and notes on how the text was interpreted.
-pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<Said>), Said> {
+pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<LocalizedText>), LocalizedText> {
     let text = text.split_once(TYPED).map_or(text, |(_, typed)| typed);
-    let lines::Layout { rows, first_index, mut ignored } = lines::split(text);
+    let lines::PastedRows { rows, first_index, mut ignored } = lines::split(text);
     if rows.len() > usize::from(MAX_SERVERS) {
         return Err(say!("error-cluster-size", most = u64::from(MAX_SERVERS)));
     }
 
-    let mut rows = row::read_all(&rows, &mut ignored);
+    let mut rows = server_row::read_all(&rows, &mut ignored);
     let mut notes = Vec::new();
     let first_index = entries::rewrite(&mut rows, first_index, &mut notes)?;
 
@@ -60,16 +60,16 @@ pub(super) fn read(text: &str) -> Result<(Vec<ServerPattern>, Vec<Said>), Said> 
 }
 
 /// The number in a name such as S2.
-fn own_number(row: &ServerRow) -> Option<u64> {
+fn own_number(row: &PastedServerRow) -> Option<u64> {
     row.label.strip_prefix(['S', 's']).and_then(read_number).filter(|number| *number > 0)
 }
 
 fn check_name(
-    row: &ServerRow,
+    row: &PastedServerRow,
     server: ServerId,
     is_ours: bool,
     earlier: &[ServerPattern],
-) -> Result<(), Said> {
+) -> Result<(), LocalizedText> {
     let (name, part) = (row.name(), row.text.as_str());
     let is_name = name.starts_with(char::is_alphanumeric)
         && name.chars().all(|letter| letter.is_alphanumeric() || "-_ #".contains(letter));
@@ -85,10 +85,14 @@ fn check_name(
     Ok(())
 }
 
-fn read_server(server: ServerId, row: &ServerRow, first_index: u64) -> Result<ServerPattern, Said> {
+fn read_server(
+    server: ServerId,
+    row: &PastedServerRow,
+    first_index: u64,
+) -> Result<ServerPattern, LocalizedText> {
     let (name, log) = (row.name(), row.log.as_str());
     let part = format!("{name}{}{log}", if row.has_colon { ':' } else { ' ' });
-    let mut pattern = spelling::read_server(server, &part, (name, log), &[])?;
+    let mut pattern = shorthand_parser::read_server(server, &part, (name, log), &[])?;
     pattern.label =
         Some(if own_number(row).is_some() { row.label.to_ascii_uppercase() } else { row.label.clone() });
 
@@ -96,8 +100,13 @@ fn read_server(server: ServerId, row: &ServerRow, first_index: u64) -> Result<Se
         && let Some(entries) = &mut pattern.entries
     {
         let total = first_index - 1 + entries.len() as u64;
-        if total > spelling::ENTRIES_MAX as u64 {
-            return Err(say!("error-state-entries", server, entries = total, most = spelling::ENTRIES_MAX));
+        if total > shorthand_parser::ENTRIES_MAX as u64 {
+            return Err(say!(
+                "error-state-entries",
+                server,
+                entries = total,
+                most = shorthand_parser::ENTRIES_MAX
+            ));
         }
         entries.splice(..0, (1..first_index).map(|_| Term(1)));
     }

@@ -1,0 +1,50 @@
+//! Converts translatable messages to strings in the current language.
+
+use super::catalogue::MessageFormatter;
+use super::localized_text::{LocalizedText, TextArgument};
+use super::name_style::{DefaultNames, NameStyle};
+use serde::{Serialize, Serializer};
+use std::fmt;
+
+impl LocalizedText {
+    /// Formats the message, with its names spelled in the given style.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn format_with(&self, names: &dyn NameStyle) -> String {
+        MessageFormatter::new(names).format_message(self)
+    }
+}
+
+impl TextArgument {
+    /// Formats the argument, with its names spelled in the given style.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn format_with(&self, names: &dyn NameStyle) -> String {
+        MessageFormatter::new(names).format_argument(self)
+    }
+}
+
+impl fmt::Display for LocalizedText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.format_with(&DefaultNames))
+    }
+}
+
+impl fmt::Display for TextArgument {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.format_with(&DefaultNames))
+    }
+}
+
+/// A message is serialised as its formatted text.
+impl Serialize for LocalizedText {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl From<LocalizedText> for String {
+    fn from(said: LocalizedText) -> String {
+        said.to_string()
+    }
+}

@@ -1,0 +1,70 @@
+//! Names from earlier releases, kept so that programs written against them still compile. Do not use them here.
+//!
+//! Each module below is re-exported, hidden from the docs, by the module that had those names.
+
+use crate::explain::EventFilter;
+use crate::layout::diagram::DiagramViewport;
+
+pub mod explain {
+    pub use crate::explain::{
+        ClusterProblem as Situation, DiskWriteKind as Written, ElectionForecast as Ballot,
+        EntryOutcome as Fate, EventCategory as Kind, EventFilter as Filter, EventSentence as Sentence,
+        KeyEventGroup as StoryItem, LatestHeadline as Headline, RoleChangeCause as Because,
+        SentenceClaim as Claim, SentenceSubject as About, TraceContext as Scene, VoteExplanation as Vote,
+        VoteForecast as Verdict, describe_guard as because, describe_replay_status as standing,
+        describe_workload as load, forecast_election as ballot, is_key_event as matters,
+    };
+}
+
+pub mod layout_diagram {
+    pub use crate::layout::diagram::{
+        CausalCone as Cone, CausalRelation as Relation, DashPattern as Dash, DeliveryOutcome as End,
+        DiagramColour as Colour, DiagramDrawList as Picture, DiagramHighlight as Light, DiagramHit as Hit,
+        DiagramLabel as Words, DiagramRow as Row, DiagramViewport as Sheet, EntryPath as Follow,
+        EntryPathStep as Step, EntryPathStepKind as StepKind, EventPoint as Point,
+        EventPointKind as PointKind, FoldPlaceholder as Fold, FoldedTimeAxis as Axis, IdlePeriod as Band,
+        MarkShape as Shape, MarkStyle as MarkLook, MessageLine as Line, MessageLineKind as MessageKind,
+        RoleSpan as Span, SpaceTimeDiagram as Diagram, StrokeStyle as StrokeLook,
+    };
+}
+
+pub mod layout_history {
+    pub use crate::layout::history::{
+        AnnotationBand as Band, HistoryPicture as Picture, LinearizationPoint as Point, OperationBar as Bar,
+        OperationStatus as Look,
+    };
+}
+
+pub mod layout {
+    pub use crate::layout::term_history as tape;
+}
+
+pub mod layout_term_history {
+    pub use crate::layout::term_history::{
+        AxisTick as Tick, AxisUnit as Measure, PlacedMark as Spot, StateSegment as Stretch,
+        TermHistoryPicture as Picture, VisibleRange as Window,
+    };
+}
+
+pub mod questions {
+    pub use crate::questions::{
+        DemonstrationRun as Shown, EntryHistory as Story, Figure2Line as Line, LogEntryRef as Slot,
+        OccurrenceKind as Occasion, QuestionAnswer as Answer, QuestionAtEvent as Asked,
+        RunHeadline as Status, RunQuestion as Question, SearchMatch as Meant, ServerQuestion as AboutServer,
+        WhatIfDelivery as Fate, entry_before as had, entry_history as story, request_events as life,
+    };
+}
+
+#[doc(hidden)]
+impl EventFilter {
+    pub fn retold(self) -> EventFilter {
+        self.toggled_key_events()
+    }
+}
+
+#[doc(hidden)]
+impl DiagramViewport {
+    pub fn look_as(&mut self, other: &DiagramViewport) {
+        self.align_with(other)
+    }
+}

@@ -1,0 +1,186 @@
+//! Formats the parts of sentences: lists, ranges, requests, configurations and guards' values.
+
+use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::kv::{KvOutput, Op};
+use crate::raft::{
+    Configuration, GuardValue, HeartbeatRound, Index, ReadMode, Rules, ServerSet, TimerRange, WriteToken,
+};
+use crate::sim::options::EnumOption;
+use std::fmt::Display;
+
+/// The most characters of a user's text that a sentence quotes.
+const QUOTED_MAX: usize = 40;
+
+/// Names with commas and a last "and"; "no server" for none.
+#[must_use]
+pub fn list<T: Display>(names: impl IntoIterator<Item = T>) -> String {
+    let mut names = names.into_iter().map(|name| name.to_string()).peekable();
+    if names.peek().is_none() { say!("why-nobody").into() } else { all(names).to_string() }
+}
+
+/// A time span as people read it: "850 µs", "12.5 ms", "1.2 s".
+#[must_use]
+pub fn duration(us: u64) -> String {
+    TextArgument::Time(us).to_string()
+}
+
+/// A range of time spans: "500 µs to 1.5 ms", or one where both ends are equal.
+#[must_use]
+pub fn span(TimerRange { min_us, max_us }: TimerRange) -> LocalizedText {
+    say!(
+        "rule-span",
+        fixed = min_us == max_us,
+        from = TextArgument::Time(min_us),
+        to = TextArgument::Time(max_us)
+    )
+}
+
+/// Formats a range of indexes: "entry 3", "entries 3–5".
+pub(super) fn entries(from: Index, to: Index) -> LocalizedText {
+    say!("deed-entries", one = from == to, from, to)
+}
+
+/// The rules that are off, each by its title in quotes.
+#[must_use]
+pub fn rules_off(rules: Rules) -> TextArgument {
+    all(rules.off().map(|rule| say!("quoted", text = rule.title())))
+}
+
+/// Formats a client's command: "x = 1", "‘get x’ (by ReadIndex)".
+pub(super) fn command(op: &Op, mode: ReadMode) -> LocalizedText {
+    let kind = match op {
+        Op::Register { .. } => "session",
+        Op::Get { .. } => mode.name(),
+        _ => "log",
+    };
+    say!("deed-command", kind, op = op.in_sentence(abbreviate(&op.as_typed())))
+}
+
+/// Formats a command as a noun phrase to follow "C1's" or "the": "request x = 1".
+pub(super) fn request(op: &Op, mode: ReadMode) -> LocalizedText {
+    say!("deed-request", session = matches!(op, Op::Register { .. }), command = command(op, mode))
+}
+
+/// Formats the key-value store's output: "‘OK’", "nothing".
+pub(super) fn result(output: &KvOutput) -> String {
+    output.in_sentence(abbreviate(&output.to_string()))
+}
+
+/// Who is in a configuration: "S1, S2 and S3", "S1 and S4 (new) together with S1, S2 and S3 (old)",
+/// "S1, S2 and S3 (non-voting: S6)".
+#[must_use]
+pub fn members(configuration: &Configuration) -> LocalizedText {
+    let Configuration { voters, outgoing, learners, .. } = *configuration;
+    let kind = match (outgoing.is_empty(), learners.is_empty()) {
+        (true, true) => "simple",
+        (false, true) => "joint",
+        (true, false) => "learning",
+        (false, false) => "jointAndLearning",
+    };
+    say!("rule-members", kind, voters = servers(voters), outgoing = servers(outgoing), learners)
+}
+
+/// Truncates a user's text to [`QUOTED_MAX`] characters.
+pub(super) fn abbreviate(text: &str) -> String {
+    match text.char_indices().nth(QUOTED_MAX) {
+        Some((cut, _)) => format!("{}…", &text[..cut]),
+        None => text.to_string(),
+    }
+}
+
+/// Splits a text into its first sentence, without the full stop, and the rest. An event's description begins
+/// with the main point, so its first sentence works as a headline.
+#[must_use]
+pub fn split_headline(text: &str) -> (&str, &str) {
+    let between = say!("event-more", first = "", next = "").to_string();
+    let mut quoted = false;
+    for (at, letter) in text.char_indices() {
+        match letter {
+            '‘' | '“' => quoted = true,
+            '’' | '”' => quoted = false,
+            _ if quoted => {}
+            _ => {
+                // "e.g. this" and "Fig. 8" end no sentence.
+                let goes_on = |next: char| next.is_ascii_lowercase() || next.is_ascii_digit();
+                match text[at..].strip_prefix(between.as_str()) {
+                    Some(rest) if !(between.ends_with(' ') && rest.starts_with(goes_on)) => {
+                        return (&text[..at], rest);
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+    (text.strip_suffix(between.trim_end()).unwrap_or(text), "")
+}
+
+/// Converts a guard's operand to a message argument. An absent value becomes the selector "none".
+pub(super) fn value(value: GuardValue) -> TextArgument {
+    match value {
+        GuardValue::Flag(flag) => flag.into(),
+        GuardValue::Count(n) => n.into(),
+        GuardValue::Term(term) | GuardValue::EntryTerm(Some(term)) => term.into(),
+        GuardValue::Index(index) => index.into(),
+        GuardValue::End(term, index) => say!("rule-log-end", term, index).into(),
+        GuardValue::Server(Some(server)) => server.into(),
+        GuardValue::Servers(some) => servers(some),
+        GuardValue::RangeUs(min_us, max_us) => span(TimerRange { min_us, max_us }).into(),
+        GuardValue::Write(Some(WriteToken(token))) => token.into(),
+        GuardValue::Round(HeartbeatRound(round)) => round.into(),
+        GuardValue::Configuration(configuration) => members(&configuration).into(),
+        GuardValue::EntryTerm(None) | GuardValue::Server(None) | GuardValue::Write(None) => "none".into(),
+    }
+}
+
+fn servers(some: ServerSet) -> TextArgument {
+    if some.is_empty() { say!("rule-no-server").into() } else { some.into() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_durations_and_ranges_read_like_prose() {
+        assert_eq!(list(ServerSet::EMPTY.iter()), "no server");
+        assert_eq!(list(ServerSet::first(1).iter()), "S1");
+        assert_eq!(list(ServerSet::first(3).iter()), "S1, S2 and S3");
+        assert_eq!([850, 1_240_000].map(duration), ["850 µs", "1.2 s"]);
+        assert_eq!(entries(Index(3), Index(3)).to_string(), "entry 3");
+        assert_eq!(entries(Index(3), Index(5)).to_string(), "entries 3–5");
+        let range = |min_us, max_us| span(TimerRange { min_us, max_us }).to_string();
+        assert_eq!([range(500, 1500), range(500, 500)], ["500 µs to 1.5 ms", "500 µs"]);
+    }
+
+    #[test]
+    fn a_configuration_reads_like_prose() {
+        let mut configuration = Configuration::NOBODY;
+        assert_eq!(members(&configuration).to_string(), "no server");
+        configuration = Configuration::of_first(3);
+        assert_eq!(members(&configuration).to_string(), "S1, S2 and S3");
+        configuration.outgoing = ServerSet::first(4);
+        configuration.learners = ServerSet::first(1);
+        assert_eq!(
+            members(&configuration).to_string(),
+            "S1, S2 and S3 (new) together with S1, S2, S3 and S4 (old), plus the non-voting S1"
+        );
+    }
+
+    #[test]
+    fn a_headline_ends_at_the_first_full_stop_that_ends_a_sentence() {
+        assert_eq!(split_headline("S1 wins. It leads. Good"), ("S1 wins", "It leads. Good"));
+        assert_eq!(split_headline("C1 sends ‘Hi. You’ to S1"), ("C1 sends ‘Hi. You’ to S1", ""));
+        assert_eq!(split_headline("See Fig. 8, e.g. here."), ("See Fig. 8, e.g. here", ""));
+    }
+
+    #[test]
+    fn a_long_text_is_cut_between_characters() {
+        assert_eq!(abbreviate("é".repeat(50).as_str()), format!("{}…", "é".repeat(40)));
+        assert_eq!(abbreviate("short"), "short");
+    }
+
+    #[test]
+    fn the_end_of_a_log_is_a_term_and_an_index() {
+        assert_eq!(value(GuardValue::End(crate::raft::Term(2), Index(5))).to_string(), "term 2 at index 5");
+    }
+}

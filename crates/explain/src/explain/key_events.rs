@@ -1,0 +1,143 @@
+//! Selects the key events of a run: elections, refused votes, commits, lost entries, faults, and users'
+//! actions and requests. Heartbeats, granted votes and acknowledgements are not key events.
+
+use super::claim::{EntryOutcome, SentenceClaim};
+use super::event_category::EventCategory;
+use super::sentence::{EventSentence, sentence};
+use super::trace_context::TraceContext;
+use crate::kv::Op;
+use crate::raft::{MessageBody, RoleName, ServerId, Term, Timer};
+use crate::sim::{Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome, ServerChange};
+use crate::timeline::Run;
+
+/// The most events that [`headline`] describes before it gives up. Routine events do not count.
+const DESCRIBED_MAX: usize = 1000;
+
+/// Whether an event is a heartbeat, its reply, or a lost message between servers, and changes no state.
+///
+/// Such an event is never a [key event](is_key_event). This check builds no sentence, so callers can skip
+/// thousands of events in a frame.
+#[must_use]
+pub fn is_routine(event: &Event) -> bool {
+    let usual = match &event.what {
+        EventKind::Fired { timer } => *timer == Timer::Heartbeat,
+        EventKind::Delivered { content: PacketContent::Raft(message), .. } => match &message.body {
+            MessageBody::AppendEntries { entries, .. } => entries.is_empty(),
+            body => matches!(body, MessageBody::AppendEntriesReply { .. }),
+        },
+        EventKind::Dropped { content, .. } | EventKind::Queued { content, .. } => {
+            matches!(content, PacketContent::Raft(_))
+        }
+        _ => false,
+    };
+
+    let same = |change: &ServerChange| change.log_from.is_none() && change.before == change.after;
+    // During a transfer, any reply may be the one that sets off TimeoutNow (D3.10).
+    usual && event.change.as_ref().is_none_or(|change| same(change) && change.after.transferring.is_none())
+}
+
+/// Whether a voter only refuses again what it has refused before: a candidate repeats its RequestVote until a reply arrives.
+#[must_use]
+pub fn is_repeated_refusal(event: &Event, scene: TraceContext) -> bool {
+    let Some((voter, candidate, term)) = refused_vote(event) else { return false };
+    let same_role = event.change.as_ref().is_none_or(|change| change.before.role == change.after.role);
+
+    // The search ends where the candidate was still in an earlier term.
+    let in_term = |other: &&Event| {
+        other.server != Some(candidate)
+            || other.change.as_ref().is_none_or(|change| change.after.term >= term)
+    };
+    let mut earlier = scene.before(event.id).take_while(in_term);
+    same_role && earlier.any(|other| refused_vote(other) == Some((voter, candidate, term)))
+}
+
+/// The voter, candidate and term of a vote that an event refuses.
+fn refused_vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+    event.refused_request().map(|message| (message.to, message.from, message.term))
+}
+
+/// The latest [headline](is_headline) from the event `since` on.
+#[must_use]
+pub fn headline(run: &Run, since: EventId) -> LatestHeadline {
+    let events = run.events().iter().rev().take_while(|event| event.id >= since);
+    for (told, event) in events.filter(|event| !is_routine(event)).enumerate() {
+        if told == DESCRIBED_MAX {
+            return LatestHeadline::Unknown;
+        }
+        let said = sentence(event, TraceContext::of(run));
+        if is_headline(event, &said, run) {
+            return LatestHeadline::Found(said);
+        }
+    }
+
+    let forgotten = run.events().front().is_some_and(|first| first.id > since);
+    if forgotten { LatestHeadline::Unknown } else { LatestHeadline::NoNews }
+}
+
+/// The result of [`headline`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LatestHeadline {
+    /// The sentence of the latest headline.
+    Found(EventSentence),
+    /// There is no new headline, so the previous one remains valid.
+    NoNews,
+    /// There may be a headline, but it is too far back to find.
+    Unknown,
+}
+
+/// Whether the sentence describes a key event, such as an election, a commit, a fault or a user's action.
+#[must_use]
+pub fn is_key_event(sentence: &EventSentence) -> bool {
+    sentence.acted
+        || sentence.submitted
+        || sentence.commits
+        || matches!(sentence.kind, EventCategory::Action | EventCategory::Fault)
+        || sentence.claims.iter().any(is_notable)
+}
+
+/// Whether an event should be shown alone as the run's latest headline.
+///
+/// Excluded are events that would hide a more important one just before them: a losing candidate that is
+/// refused a vote or steps down, and the response to a committed write.
+#[must_use]
+pub fn is_headline(event: &Event, sentence: &EventSentence, run: &Run) -> bool {
+    let is_late = |claim: &SentenceClaim| matches!(claim, SentenceClaim::Vote { asked, .. } if run.checker().leader_of(*asked).is_some());
+    let mut news = sentence.claims.iter().filter(|claim| is_notable(claim)).peekable();
+    let only_late_refusal = news.peek().is_some() && news.all(is_late);
+    is_key_event(sentence) && !only_late_refusal && !abandons_candidacy(event) && !confirms_write(event)
+}
+
+/// Whether a client learns that its write has been done.
+fn confirms_write(event: &Event) -> bool {
+    let confirms = |over: &FinishedRequest| {
+        matches!(over.outcome, RequestOutcome::Done(_)) && !matches!(over.op, Op::Get { .. })
+    };
+    event.finished.as_deref().is_some_and(confirms)
+}
+
+/// Whether a message makes a candidate a follower.
+fn abandons_candidacy(event: &Event) -> bool {
+    let stood = |change: &ServerChange| {
+        let (before, after) = (change.before.role, change.after.role);
+        matches!(before, RoleName::Candidate | RoleName::PreCandidate) && after == RoleName::Follower
+    };
+    event.change.as_ref().is_some_and(stood) && matches!(event.what, EventKind::Delivered { .. })
+}
+
+/// Whether a claim makes its event a key event.
+fn is_notable(claim: &SentenceClaim) -> bool {
+    match claim {
+        SentenceClaim::Role { role, .. } => *role != RoleName::PreCandidate,
+        // A refusal explains an election that fails. A server that is cut off from the leader asks for pre-votes without end.
+        SentenceClaim::Vote { granted, pre, .. } => !granted && !pre,
+        // Only the leader's commit counts. Followers learn of it with the next heartbeat.
+        SentenceClaim::Copies { majority, .. } => *majority,
+        SentenceClaim::Entries { fate, .. } => !matches!(fate, EntryOutcome::Stored | EntryOutcome::Present),
+        SentenceClaim::Configuration { committed, .. } => *committed,
+        SentenceClaim::Snapshot { installed, .. } => *installed,
+        // A retry may put the command into the log twice.
+        SentenceClaim::Asks { again, .. } => *again,
+        SentenceClaim::Transfer { .. } | SentenceClaim::Up { .. } => true,
+        _ => false,
+    }
+}

@@ -1,0 +1,26 @@
+//! The warning for a stored run that may replay differently in this version.
+
+use crate::i18n::{TextArgument, say};
+use crate::timeline::{Divergence, ReplayStatus, RunPosition, SEMANTICS};
+
+/// Describes where and why a run recorded with semantics version `made_by` diverges on replay, or that this
+/// cannot be checked. `None` if no divergence is known.
+#[must_use]
+pub fn describe_replay_status(standing: ReplayStatus, made_by: u32) -> Option<String> {
+    let said = match standing {
+        ReplayStatus::Own | ReplayStatus::Open | ReplayStatus::GoneOn => return None,
+        ReplayStatus::Unmarked => say!("event-run-unmarked", made_by, semantics = SEMANTICS),
+        ReplayStatus::Differs(Divergence { same_until, by }) => {
+            let place = |RunPosition { events, at_us }: RunPosition| {
+                say!("event-run-place", event = events.to_string(), time = TextArgument::Moment(at_us))
+            };
+            let place = match same_until.events {
+                0 => say!("event-run-differs-by", by = place(by)),
+                _ => say!("event-run-differs-between", same_until = place(same_until), by = place(by)),
+            };
+            let earlier = made_by < SEMANTICS;
+            say!("event-run-differs", place, earlier, made_by, semantics = SEMANTICS)
+        }
+    };
+    Some(said.to_string())
+}

@@ -1,0 +1,76 @@
+//! A builder for an event's sentence, with its citations and claims.
+
+use super::claim::SentenceClaim;
+use super::event_category::EventCategory;
+use crate::i18n::{LocalizedText, all, say};
+use crate::raft::{Index, ServerId};
+use crate::sim::Event;
+
+/// An unfinished sentence, with the sections that it cites and the facts that it claims.
+pub(super) struct SentenceBuilder {
+    pub(super) text: LocalizedText,
+    pub(super) sections: Vec<&'static str>,
+    pub(super) kind: EventCategory,
+    pub(super) index: Option<Index>,
+    pub(super) claims: Vec<SentenceClaim>,
+}
+
+/// Starts a sentence.
+pub(super) fn draft(
+    kind: EventCategory,
+    sections: &[&'static str],
+    text: impl Into<LocalizedText>,
+) -> SentenceBuilder {
+    SentenceBuilder { text: text.into(), sections: sections.to_vec(), kind, index: None, claims: Vec::new() }
+}
+
+impl SentenceBuilder {
+    pub(super) fn at_index(mut self, index: Index) -> SentenceBuilder {
+        self.index = Some(index);
+        self
+    }
+
+    pub(super) fn cite(mut self, section: &'static str) -> SentenceBuilder {
+        self.sections.push(section);
+        self
+    }
+
+    /// Adds facts that the text states.
+    pub(super) fn claim(mut self, claims: impl IntoIterator<Item = SentenceClaim>) -> SentenceBuilder {
+        self.claims.extend(claims);
+        self
+    }
+
+    /// Appends another sentence about the same event.
+    pub(super) fn and(mut self, next: impl Into<LocalizedText>) -> SentenceBuilder {
+        self.text = join_sentences(self.text, next.into());
+        self
+    }
+
+    /// Adds the claim that messages wait for the disk, if any do.
+    pub(super) fn claim_disk_wait(self, event: &Event) -> SentenceBuilder {
+        let waiting = event.server.filter(|_| event.waiting > 0);
+        self.claim(waiting.map(|server| SentenceClaim::Waits { server }))
+    }
+}
+
+/// Joins two sentences.
+pub(super) fn join_sentences(first: LocalizedText, next: LocalizedText) -> LocalizedText {
+    say!("event-more", first, next)
+}
+
+/// Makes a sentence of each clause: "S1 does this. It does that". Pass the most important clause first.
+pub(super) fn join_clauses(
+    server: ServerId,
+    clauses: impl IntoIterator<Item = LocalizedText>,
+) -> LocalizedText {
+    let mut clauses = clauses.into_iter();
+    let first = say!("event-does", server, does = all(clauses.next()));
+    clauses.fold(first, |text, does| join_sentences(text, say!("event-does-too", does)))
+}
+
+/// Returns a generic sentence for an event that the simulator never produces, but a constructed trace could
+/// hold.
+pub(super) fn fallback_sentence(kind: EventCategory, section: &'static str) -> SentenceBuilder {
+    draft(kind, &[section], say!("event-bare"))
+}

@@ -1,0 +1,222 @@
+//! Finds the first moment in an imported log at which a goal, such as `leaders >= 2`, holds.
+//!
+//! A moment is the state after one record of a file, and each server is as its files last showed it. `docs/foreign-files.md` says
+//! what is unknown then.
+
+use super::cluster_log::{ClusterLog, ImportedRole, LogFact, LogFactKind, LogFormat, ServerIndex};
+use super::property_checks::{LogCheck, LogCheckResult, LogVerdict};
+use super::replay::{ClusterLogReplay, ServerStateField};
+use crate::check::Property;
+use crate::check::goal::{
+    Goal, PartialClusterState, PartialCommitInfo, PartialGoalMonitor, PartialServerState,
+};
+use crate::i18n::{LocalizedText, all, say};
+use crate::raft::{MAX_SERVERS, RoleName, ServerId, ServerSet};
+use serde::Serialize;
+
+/// The result of looking for a goal.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LogGoalResult {
+    /// The fact after which the goal is first known to hold, as an index into [`ClusterLog::facts`].
+    pub fact: Option<usize>,
+    /// The number of earlier moments at which the goal is false.
+    pub refuted: usize,
+    /// The number of earlier moments at which the files can't decide the goal.
+    pub undecided: usize,
+    /// The goal's variables that were unknown at the undecided moments.
+    pub missing: Vec<&'static str>,
+}
+
+impl LogGoalResult {
+    /// Describes the result in a sentence.
+    #[must_use]
+    pub fn sentence(&self, account: &ClusterLog) -> LocalizedText {
+        let undecided = self.undecided;
+        let moments = self.undecided + self.refuted;
+        let missing = all(self.missing.iter().map(|word| say!("goal-found", text = *word)));
+        match self.fact.map(|fact| account.place(&account.facts[fact])) {
+            Some(place) if undecided == 0 => say!("foreign-goal-holds", place),
+            Some(place) => say!("foreign-goal-holds-by", place, missing),
+            None if let Some(limit) = account.limit() => say!("foreign-goal-beyond", limit),
+            None if undecided == 0 => say!("foreign-goal-never"),
+            None => say!("foreign-goal-undecided", undecided, moments, missing),
+        }
+    }
+}
+
+/// Finds the first moment at which `goal` holds. `judgements` supply the violations, and S1 is the first of
+/// [`ClusterLog::servers`].
+///
+/// # Errors
+/// When the log has no facts or too many servers, or lacks a server that the goal names.
+pub fn find_goal(
+    account: &ClusterLog,
+    judgements: &[LogCheckResult],
+    goal: &Goal,
+) -> Result<LogGoalResult, String> {
+    let servers = u8::try_from(account.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
+    let servers = servers.ok_or_else(|| say!("foreign-goal-servers", most = u64::from(MAX_SERVERS)))?;
+    if account.facts.is_empty() {
+        return Err(say!("foreign-page-empty").into());
+    }
+    goal.fits(servers)?;
+
+    let mut moment = LogGoalEvidence::first(account, judgements);
+    let mut inquiry = PartialGoalMonitor::new(goal);
+    let mut sought = LogGoalResult::default();
+    for record in account.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
+        moment.apply_record(record);
+        match inquiry.observe(&moment) {
+            Some(true) => {
+                sought.fact = Some(moment.happened - 1);
+                break;
+            }
+            Some(false) => sought.refuted += 1,
+            None => sought.undecided += 1,
+        }
+    }
+    Ok(LogGoalResult { missing: inquiry.missing().collect(), ..sought })
+}
+
+fn id(server: ServerIndex) -> Option<ServerId> {
+    ServerId::new(u8::try_from(server + 1).ok()?)
+}
+
+/// The cluster's state after some prefix of the facts, against which a goal is evaluated.
+struct LogGoalEvidence<'a> {
+    account: &'a ClusterLog,
+    judgements: &'a [LogCheckResult],
+    replay: ClusterLogReplay<'a>,
+    happened: usize,
+    servers: Vec<PartialServerState>,
+    /// The highest term and commitIndex of any server so far.
+    term: u64,
+    commit: u64,
+    /// The committed entries whose terms are known, by index.
+    commits: Vec<(u64, PartialCommitInfo)>,
+}
+
+impl<'a> LogGoalEvidence<'a> {
+    fn first(account: &'a ClusterLog, judgements: &'a [LogCheckResult]) -> LogGoalEvidence<'a> {
+        let replay = ClusterLogReplay::of(account);
+        let servers = vec![PartialServerState::default(); account.servers.len()];
+        LogGoalEvidence {
+            account,
+            judgements,
+            replay,
+            happened: 0,
+            servers,
+            term: 0,
+            commit: 0,
+            commits: Vec::new(),
+        }
+    }
+
+    fn apply_record(&mut self, record: &[LogFact]) {
+        for fact in record {
+            self.replay.step(&mut |_, _, _| {});
+            self.term = self.term.max(fact.what.term().unwrap_or(0));
+            match &fact.what {
+                LogFactKind::Commit { index } if self.account.system_of(fact).reports_log_positions() => {
+                    self.commit(fact.server, *index)
+                }
+                LogFactKind::Snapshot { last } => self.commit(fact.server, last.index),
+                LogFactKind::Voters { voters } => {
+                    let voters: ServerSet = voters.iter().copied().filter_map(id).collect();
+                    self.servers[fact.server as usize].voters = Some(voters);
+                }
+                _ => {}
+            }
+        }
+
+        self.happened += record.len();
+        for server in 0..self.servers.len() {
+            let acts = record.iter().any(|fact| fact.server as usize == server);
+            self.servers[server] = self.known(server as ServerIndex, acts);
+        }
+    }
+
+    fn commit(&mut self, server: ServerIndex, upto: u64) {
+        let standing = self.replay.server_state(server);
+        // A follower may learn of a commit many terms later.
+        let within = (standing.role == Some(ImportedRole::Leader)).then_some(standing.term);
+        if let Some(log) = self.replay.log(server) {
+            let new = (self.commit.max(log.base)..upto.min(log.last())).map(|before| before + 1);
+            self.commits.extend(new.map(|index| {
+                (index, PartialCommitInfo { happened: Some(true), of: log.term(index), within })
+            }));
+        }
+        self.commit = self.commit.max(upto);
+    }
+
+    /// Returns the known state of a server. `acts` says whether the last record is about that server.
+    fn known(&self, server: ServerIndex, acts: bool) -> PartialServerState {
+        let standing = self.replay.server_state(server);
+        let sources = self.replay.sources(&standing);
+        let told = |field: ServerStateField| sources[field as usize].is_some();
+
+        // Only these formats report every crash. In others, a crashed server is merely silent.
+        let watched = matches!(
+            self.account.system,
+            LogFormat::Tester | LogFormat::Tlc | LogFormat::TlcJson | LogFormat::Itf
+        );
+        let down = self.replay.is_down(server);
+        let up = if down { Some(false) } else { (watched || acts).then_some(true) };
+        // A server in an older term may have crashed. A record of its own disproves that only if all records have one true order.
+        let current =
+            watched || standing.term == self.term || acts && self.account.system == LogFormat::EtcdTrace;
+        let has_votes = self.replay.has_every_vote(server, standing.term);
+
+        PartialServerState {
+            up,
+            role: if down {
+                Some(None)
+            } else {
+                standing.role.filter(|_| current).map(RoleName::from).map(Some)
+            },
+            term: told(ServerStateField::Term).then_some(standing.term),
+            vote: standing.vote.map(id).or(has_votes.then_some(None)),
+            leader: if down { Some(None) } else { standing.leader.filter(|_| current).map(id) },
+            last: standing.last,
+            commit: standing.commit.filter(|_| told(ServerStateField::Commit)),
+            voters: self.servers[server as usize].voters,
+        }
+    }
+}
+
+impl PartialClusterState for LogGoalEvidence<'_> {
+    fn servers(&self) -> &[PartialServerState] {
+        &self.servers
+    }
+
+    fn stretch(&self, id: ServerId, index: u64) -> Option<(u64, u64)> {
+        self.replay.log(id.slot() as ServerIndex)?.stretch(index)
+    }
+
+    fn leader_of(&self, term: u64) -> Option<Option<ServerId>> {
+        let unreached = self.account.system.reports_terms() && term > self.term;
+        self.replay.leader_of(term).map(|leader| id(leader.server)).or(unreached.then_some(None))
+    }
+
+    fn committed(&self, index: u64) -> PartialCommitInfo {
+        let has_commits = self.account.files.iter().any(|file| file.system.reports_log_positions());
+        match self.commits.binary_search_by_key(&index, |(index, _)| *index) {
+            Ok(place) => self.commits[place].1,
+            _ if (1..=self.commit).contains(&index) => {
+                PartialCommitInfo { happened: Some(true), ..PartialCommitInfo::default() }
+            }
+            _ if has_commits => PartialCommitInfo { happened: Some(false), of: Some(0), within: Some(0) },
+            _ => PartialCommitInfo::default(),
+        }
+    }
+
+    fn violated(&self, property: Property) -> Option<bool> {
+        let judgement = self.judgements.iter().find(|one| one.question == LogCheck::Property(property))?;
+        match judgement.verdict {
+            LogVerdict::Held => Some(false),
+            LogVerdict::Violated => Some(judgement.facts.iter().all(|fact| *fact < self.happened)),
+            LogVerdict::Unknown => None,
+        }
+    }
+}

@@ -1,0 +1,449 @@
+//! Summarises an imported log as its key events: elections, leaders, commits and restarts. Duplicates are
+//! reported once.
+
+use super::cluster_log::{
+    ClockCorrection, ClusterLog, ImportedRole, IndexAndTerm, LogFact, LogFactKind, LogFormat, ServerIndex,
+    place,
+};
+use super::election_causes::{
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ElectionConsequence, KnownElectionCause,
+    server_remark,
+};
+use super::replay::{ReconstructedServer, replay};
+use super::rollbacks::rollbacks;
+use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::spelling::printable;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The maximum number of rollbacks listed in the notes.
+const ROLLBACKS_SHOWN: usize = 5;
+/// The maximum number of log messages quoted when the files yield no term.
+const REMARKS_SHOWN: usize = 10;
+
+/// A key event of an imported log, described in a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportedKeyEvent {
+    /// The last fact that the sentence covers, as an index into [`ClusterLog::facts`].
+    pub fact: usize,
+    /// The description of the event.
+    pub sentence: LocalizedText,
+}
+
+/// Returns all key events of an imported log.
+#[must_use]
+pub fn key_events(account: &ClusterLog) -> Vec<ImportedKeyEvent> {
+    first_and_last_key_events(account, usize::MAX).0
+}
+
+/// Returns the first and the last `kept` key events, and the number omitted between them. Omitted events take
+/// no memory.
+#[must_use]
+pub fn first_and_last_key_events(account: &ClusterLog, kept: usize) -> (Vec<ImportedKeyEvent>, usize) {
+    let (told, started, configurations, trying) = Default::default();
+    let mut teller = KeyEventCollector {
+        account,
+        lines: Vec::new(),
+        left_out: 0,
+        reported: told,
+        started,
+        configurations,
+        trying,
+        cause: None,
+        commit: 0,
+        run: None,
+    };
+
+    let leaders = account.leaders();
+    let by_votes: BTreeSet<usize> = crate::collections::collect_by_insertion(
+        leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact),
+    );
+
+    replay(account, |state, number, fact| {
+        if by_votes.contains(&number)
+            && let LogFactKind::Entry { last: IndexAndTerm { term, .. }, .. } = fact.what
+        {
+            let leader = account.name(leaders[&term].server);
+            teller.line(number, say!("foreign-led-by-votes", leader, term));
+        }
+        teller.add_fact(state, number, fact);
+        if teller.lines.len() > kept.saturating_mul(4) {
+            teller.shorten(kept);
+        }
+    });
+
+    teller.shorten(kept);
+    (teller.lines, teller.left_out)
+}
+
+struct KeyEventCollector<'a> {
+    account: &'a ClusterLog,
+    lines: Vec<ImportedKeyEvent>,
+    left_out: usize,
+    /// The events reported so far. Several files and servers may mention the same one.
+    reported: BTreeSet<ReportedEventKey>,
+    started: BTreeSet<ServerIndex>,
+    configurations: ConfigurationTracker<'a>,
+    /// The servers whose attempt to be elected has not ended yet.
+    trying: BTreeSet<ServerIndex>,
+    /// The reason given in the last line, if any: its server, its expected consequence and its text.
+    cause: Option<(ServerIndex, ElectionConsequence, LocalizedText)>,
+    /// The highest commitIndex of any server so far.
+    commit: u64,
+    /// If the last line is a commit, its server and first index.
+    run: Option<(ServerIndex, u64)>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum ReportedEventKey {
+    Left(ServerIndex),
+    Election(ServerIndex, u64),
+    Vote(ServerIndex, u64, ServerIndex),
+    Refusal(ServerIndex, u64, ServerIndex),
+    PreVote(ServerIndex, u64, ServerIndex, bool),
+    Leader(u64, ServerIndex),
+}
+
+/// Decides when to report a configuration: when the first server enters it, and again if the cluster returns
+/// to it.
+#[derive(Default)]
+struct ConfigurationTracker<'a> {
+    /// Each server's current configuration in each file format.
+    current: BTreeMap<(ServerIndex, LogFormat), &'a [ServerIndex]>,
+    entered: BTreeMap<(ServerIndex, LogFormat, &'a [ServerIndex]), u32>,
+    told: BTreeSet<(&'a [ServerIndex], u32)>,
+}
+
+impl<'a> ConfigurationTracker<'a> {
+    fn should_report(&mut self, server: ServerIndex, system: LogFormat, voters: &'a [ServerIndex]) -> bool {
+        if self.current.insert((server, system), voters) == Some(voters) {
+            return false;
+        }
+        let times = self.entered.entry((server, system, voters)).or_default();
+        *times += 1;
+        self.told.insert((voters, *times))
+    }
+}
+
+impl<'a> KeyEventCollector<'a> {
+    fn shorten(&mut self, kept: usize) {
+        let end = self.lines.len().saturating_sub(kept);
+        self.left_out += self.lines.drain(kept.min(end)..end).count();
+    }
+
+    fn line(&mut self, fact: usize, sentence: LocalizedText) {
+        (self.run, self.cause) = (None, None);
+        self.lines.push(ImportedKeyEvent { fact, sentence });
+    }
+
+    /// Merges the previous line into the sentence `event`, if that line gave the reason for it.
+    fn with_cause(
+        &mut self,
+        server: ServerIndex,
+        consequence: ElectionConsequence,
+        event: LocalizedText,
+    ) -> LocalizedText {
+        match self.cause.take_if(|cause| (cause.0, cause.1) == (server, consequence)) {
+            Some((.., cause)) => {
+                self.lines.pop();
+                say!("foreign-because", event, cause)
+            }
+            None => event,
+        }
+    }
+
+    /// Reports a server's log message that was kept as text: a reason, or a change of role without a
+    /// confirmed term.
+    fn add_server_remark(
+        &mut self,
+        state: &ReconstructedServer,
+        number: usize,
+        server: ServerIndex,
+        words: &str,
+    ) {
+        let name = self.account.name(server);
+        let sentence = if let Some(term) = words.strip_prefix(ENTERING_CANDIDATE) {
+            self.trying.insert(server);
+            let term = term.trim_start_matches(": term=");
+            let attempt = say!("foreign-tries", server = name, has_term = !term.is_empty(), term);
+            self.with_cause(server, ElectionConsequence::Election, attempt)
+        } else if words == ENTERING_LEADER {
+            self.trying.remove(&server);
+            say!("foreign-leads-unknown-term", server = name)
+        } else if words == ENTERING_FOLLOWER {
+            let Some(sentence) = self.follows_again(server) else { return };
+            sentence
+        } else if let Some(known) = KnownElectionCause::of(words) {
+            if known.is_higher_term()
+                && state.role == Some(ImportedRole::Follower)
+                && !self.trying.contains(&server)
+            {
+                return;
+            }
+            let cause = known.describe(self.account, words);
+            self.line(number, say!("foreign-states-cause", server = name, cause = cause.clone()));
+            self.cause = Some((server, known.2, cause));
+            return;
+        } else {
+            return;
+        };
+        self.line(number, sentence);
+    }
+
+    /// The sentence for a server that becomes a follower, if that ends an attempt or has a cause.
+    fn follows_again(&mut self, server: ServerIndex) -> Option<LocalizedText> {
+        let has_cause =
+            matches!(self.cause, Some((own, ElectionConsequence::SteppingDown, _)) if own == server);
+        let has_tried = self.trying.remove(&server);
+        let sentence = say!("foreign-follows-again", server = self.account.name(server), has_tried);
+        (has_tried || has_cause).then(|| self.with_cause(server, ElectionConsequence::SteppingDown, sentence))
+    }
+
+    fn add_fact(&mut self, state: &ReconstructedServer, number: usize, fact: &'a LogFact) {
+        let account = self.account;
+        let server = account.name(fact.server);
+        if let Some(rollback) = state.rollback(&fact.what) {
+            // After a rollback the same terms recur, so report their events again.
+            self.reported.clear();
+            self.line(number, rollback.describe(account, fact.server));
+        }
+        if let Some(words) = server_remark(account, fact) {
+            return self.add_server_remark(state, number, fact.server, words);
+        }
+        if matches!(fact.what, LogFactKind::Started | LogFactKind::Role { role: ImportedRole::Leader, .. }) {
+            self.trying.remove(&fact.server);
+        }
+
+        let sentence = match &fact.what {
+            LogFactKind::Started => match self.started.insert(fact.server) && !state.down {
+                true => say!("foreign-starts", server),
+                false => say!("foreign-starts-again", server),
+            },
+            LogFactKind::Role { role: ImportedRole::Candidate, term }
+                if self.reported.insert(ReportedEventKey::Election(fact.server, *term)) =>
+            {
+                // Only hashicorp/raft needs this. Other logs go on to name the winner of the election.
+                if account.system == LogFormat::Hashicorp {
+                    self.trying.insert(fact.server);
+                }
+                self.with_cause(
+                    fact.server,
+                    ElectionConsequence::Election,
+                    say!("foreign-election", server, term = term.to_string()),
+                )
+            }
+            LogFactKind::Role { role: ImportedRole::PreCandidate, term } => {
+                let term = term.saturating_add(1).to_string();
+                say!("foreign-tries", server, has_term = true, term)
+            }
+            LogFactKind::Role { role: ImportedRole::Leader, term }
+                if self.reported.insert(ReportedEventKey::Leader(*term, fact.server)) =>
+            {
+                say!("foreign-leads", server, term = term.to_string())
+            }
+            LogFactKind::Role { role: ImportedRole::Follower, term }
+                if state.role == Some(ImportedRole::Leader)
+                    && (state.term == *term
+                        || self.cause.as_ref().is_some_and(|cause| cause.0 == fact.server)) =>
+            {
+                let sentence = say!("foreign-steps-down", server, term = state.term.to_string());
+                self.with_cause(fact.server, ElectionConsequence::SteppingDown, sentence)
+            }
+            LogFactKind::Role { role: ImportedRole::Follower, .. } => {
+                let Some(sentence) = self.follows_again(fact.server) else { return };
+                sentence
+            }
+            LogFactKind::Follows { term, leader }
+                if self.reported.insert(ReportedEventKey::Leader(*term, *leader)) =>
+            {
+                say!("foreign-follows", server, term = term.to_string(), leader = account.name(*leader))
+            }
+            LogFactKind::Vote { term, candidate, .. }
+                if *candidate != fact.server
+                    && self.reported.insert(ReportedEventKey::Vote(fact.server, *term, *candidate)) =>
+            {
+                say!("foreign-votes", server, term = term.to_string(), candidate = account.name(*candidate))
+            }
+            LogFactKind::Refused { term, candidate }
+                if self.reported.insert(ReportedEventKey::Refusal(fact.server, *term, *candidate)) =>
+            {
+                let sentence = say!(
+                    "foreign-refuses",
+                    server,
+                    term = term.to_string(),
+                    candidate = account.name(*candidate)
+                );
+                self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
+            }
+            LogFactKind::PreVote { term, candidate, granted }
+                if self.reported.insert(ReportedEventKey::PreVote(
+                    fact.server,
+                    *term,
+                    *candidate,
+                    *granted,
+                )) =>
+            {
+                let candidate = account.name(*candidate);
+                let sentence =
+                    say!("foreign-pre-vote", granted = *granted, server, term = term.to_string(), candidate);
+                self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
+            }
+            LogFactKind::Entry { last, content, .. } => {
+                let old =
+                    state.log.at(last.index).filter(|old| (old.term, old.content) != (last.term, *content));
+                let Some(old) = old else { return };
+                // Replacing committed entries is reported separately, as a violation.
+                let from = last.index;
+                let to = state.log.last();
+                let was = old.term;
+                say!("foreign-replaces", server, count = (to - from).saturating_add(1), from, to, was)
+            }
+            // Other systems mention only now and then what has long been committed.
+            LogFactKind::Commit { index }
+                if *index > self.commit && account.system_of(fact).reports_log_positions() =>
+            {
+                // Entries before the log's beginning were committed in files that were not supplied.
+                if !state.log.is_empty() && self.commit < state.log.base {
+                    (self.commit, self.run) = (state.log.base.min(*index), None);
+                }
+                if *index > self.commit {
+                    self.commit(number, fact.server, *index);
+                }
+                return;
+            }
+            LogFactKind::Snapshot { last } => {
+                self.commit = self.commit.max(last.index);
+                return;
+            }
+            LogFactKind::Voters { voters }
+                if self.configurations.should_report(fact.server, account.system_of(fact), voters) =>
+            {
+                let voters = all(voters.iter().map(|voter| account.name(*voter)));
+                say!("foreign-voters", server, voters)
+            }
+            LogFactKind::Transfer { to } => say!("foreign-transfers", server, to = account.name(*to)),
+            LogFactKind::Left if self.reported.insert(ReportedEventKey::Left(fact.server)) => {
+                say!("foreign-leaves", server)
+            }
+            LogFactKind::Crashed => say!("foreign-crashes", server),
+            LogFactKind::Partition { groups } => partition(account, groups),
+            LogFactKind::Remark { text } => say!("foreign-remark", text = printable(text).as_ref()),
+            LogFactKind::Event { text, .. } => say!("foreign-event", server, text = printable(text).as_ref()),
+            _ => return,
+        };
+        self.line(number, sentence);
+    }
+
+    /// Reports a commit, merging consecutive commits of one server into one line.
+    fn commit(&mut self, number: usize, server: ServerIndex, index: u64) {
+        let from = match self.run {
+            Some((same, from)) if same == server => {
+                self.lines.pop();
+                from
+            }
+            _ => self.commit + 1,
+        };
+        self.commit = index;
+        let sentence = say!(
+            "foreign-commits",
+            server = self.account.name(server),
+            count = index - from + 1,
+            from,
+            to = index
+        );
+        self.line(number, sentence);
+        self.run = Some((server, from));
+    }
+}
+
+fn partition(account: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedText {
+    let names = |group: &[ServerIndex]| group.iter().map(|server| account.name(*server)).collect::<Vec<_>>();
+    match groups {
+        [] => say!("foreign-heals"),
+        _ => say!(
+            "foreign-splits",
+            groups = all(groups.iter().map(|group| format!("[{}]", names(group).join(", "))))
+        ),
+    }
+}
+
+/// Returns caveats about an imported log: what its format can't show, which clocks were corrected, and which
+/// servers lost data.
+#[must_use]
+pub fn notes(account: &ClusterLog) -> Vec<LocalizedText> {
+    let has = |system| account.files.iter().any(|file| file.system == system);
+    let unseen = match has(LogFormat::EtcdWal) && has(LogFormat::EtcdLog) {
+        true => say!("foreign-unseen-by-both"),
+        false => say!("foreign-unseen", system = account.system.message_key()),
+    };
+    let clock = |shift: &ClockCorrection| {
+        let by = TextArgument::Time(shift.by_us.unsigned_abs());
+        say!("foreign-clock", server = account.name(shift.server), by)
+    };
+    let rollbacks = rollbacks(account).into_iter().take(ROLLBACKS_SHOWN).map(|(fact, rollback)| {
+        let fact = &account.facts[fact];
+        say!(
+            "foreign-rollback-note",
+            cause = rollback.describe(account, fact.server),
+            place = account.place(fact)
+        )
+    });
+
+    account
+        .limit()
+        .into_iter()
+        .map(|limit| say!("foreign-limit-note", limit))
+        .chain([unseen])
+        .chain(account.clocks.iter().map(clock))
+        .chain(rollbacks)
+        .collect()
+}
+
+/// Returns an error message with advice if the logs say nothing about Raft. Such files must never pass the
+/// checks.
+#[must_use]
+pub fn nothing_read(accounts: &[ClusterLog]) -> Option<LocalizedText> {
+    let is_start = |fact: &LogFact| {
+        matches!(
+            fact.what,
+            LogFactKind::Started | LogFactKind::Voters { .. } | LogFactKind::LogEnd { index: 0 }
+        )
+    };
+    let says_something = |account: &ClusterLog| {
+        !account.facts.iter().all(|fact| is_start(fact) || server_remark(account, fact).is_some())
+            || !rollbacks(account).is_empty()
+    };
+    if accounts.iter().any(says_something) {
+        return None;
+    }
+
+    let files = || accounts.iter().flat_map(|account| &account.files);
+    let damaged = files().find_map(|file| Some((file, file.damage.first()?)));
+    Some(match (damaged, files().next()) {
+        (Some((file, damage)), _) => {
+            say!(
+                "foreign-nothing-read-damaged",
+                kind = file.system.file(),
+                place = place(file, damage.at),
+                what = damage.what.clone()
+            )
+        }
+        (_, Some(file)) => {
+            let why =
+                say!("foreign-nothing-read", kind = file.system.file(), system = file.system.message_key());
+            accounts
+                .iter()
+                .flat_map(remarks)
+                .take(REMARKS_SHOWN)
+                .fold(why, |why, line| say!("foreign-but-says", why, line))
+        }
+        (_, None) => say!("foreign-no-files"),
+    })
+}
+
+/// Returns the servers' own log messages among the first and last key events, each with its source location.
+fn remarks(account: &ClusterLog) -> impl Iterator<Item = LocalizedText> {
+    let lines = first_and_last_key_events(account, REMARKS_SHOWN).0.into_iter();
+    lines.filter(|line| server_remark(account, &account.facts[line.fact]).is_some()).map(|line| {
+        say!("foreign-damage", place = account.place(&account.facts[line.fact]), what = line.sentence)
+    })
+}

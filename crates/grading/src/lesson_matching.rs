@@ -1,0 +1,241 @@
+//! Finds the work on the graded lesson among all lessons in a student's progress file.
+//!
+//! The version hash is not enough: that of the students' copy omits prose and answer keys, so all quizzes of
+//! one shape share it. Work stored under different addresses is therefore never merged.
+
+use super::lesson_address::NormalisedLessonPath;
+use crate::i18n::{LocalizedText, all, say};
+use crate::learn::custom_lessons::{OWN, name_of, version_of};
+use crate::learn::grade::AssignmentGrader;
+use crate::learn::lesson::{Lesson, LessonPresentation, unversioned, without_solutions};
+use crate::learn::progress::LessonProgress;
+use crate::learn::stored_progress::StoredProgress;
+
+/// The lessons of release 53864b0, whose progress has no version, each with the version that it had.
+const RELEASED: &str = "\
+    commit@960e564f consistency@31fa1c58 deadlock@dafd9509 decree@ad8f4f02 disk@d778db74 disruption@be46ee54 \
+    figure-7@10135fb7 figure-8@55a2832e honest-loss@f2f14296 late-justice@b0beee15 lost-write@df668a15 \
+    majority@7fb87b25 membership@3fdbfce9 missing-and-extra@e481723a old-bug@debb94ac once@c437b420 \
+    only-one@67253634 order@7756db73 pipelining@bbf30d2c reads@79bcd680 repair@af7afa74 replaced@331a551d \
+    sabotage@4dc40919 safe@e16823a5 same-index@770a2b99 snapshots@b595d32b split@701fb0a2 \
+    stale-read@a75bc718 study-after@6f48bfbc study-before@e0dab6f0 three-kings@4d44563b transfer@50e261cd \
+    twice@4dd0aca4 two-kings@8df80f4c votes@cf80365c winners@2fd2e1c1";
+
+/// The names under which progress in a lesson is stored.
+#[derive(Debug)]
+pub(super) struct LessonMatcher {
+    /// The teacher's file, or where students opened the lesson.
+    file: NormalisedLessonPath,
+    /// Whether `file` is the address that students opened.
+    is_published: bool,
+    /// The lesson's version, and that of the students' copy.
+    versions: [String; 2],
+    /// The names that the lesson and the students' copy get when opened from a file or a link.
+    own_names: Vec<String>,
+    /// The suffix of a stored version that is derived from the title.
+    title: String,
+}
+
+/// How closely stored progress matches the graded lesson, from weakest to strongest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum MatchStrength {
+    /// The same file name, in another folder.
+    OtherFolder,
+    /// The same file name or title, with no folder to compare.
+    SameName,
+    /// The same file name, and this many matching parent folders.
+    Folders(usize),
+    /// The same address, or the same full text.
+    Same,
+}
+
+/// A student's work on the lesson.
+pub(super) struct MatchedProgress {
+    pub(super) progress: LessonProgress,
+    /// A note for the teacher if the match is uncertain.
+    pub(super) doubt: Option<LocalizedText>,
+    /// Whether only the file name matched, which another lesson of the course may share.
+    pub(super) is_by_name: bool,
+}
+
+/// `week5` of `course/week5.zh.md`.
+fn stem(path: &str) -> String {
+    NormalisedLessonPath::of(path).stem
+}
+
+/// Splits `name@version`. Release 53864b0 stored no version.
+fn split_version(stored: &str) -> (&str, Option<&str>) {
+    let name = unversioned(stored);
+    (name, stored.get(name.len() + 1..))
+}
+
+impl LessonMatcher {
+    pub(super) fn of(
+        file: &str,
+        text: &str,
+        lesson: &Lesson,
+        presentation: &LessonPresentation,
+    ) -> LessonMatcher {
+        let versions = [presentation.version.clone(), presentation.students_version.clone()];
+        let title = version_of(lesson, presentation)[presentation.version.len()..].into();
+        let own_names =
+            [Ok(text.into()), without_solutions(text)].iter().flatten().map(|it| name_of(it)).collect();
+        LessonMatcher {
+            file: NormalisedLessonPath::of(file),
+            is_published: false,
+            versions,
+            own_names,
+            title,
+        }
+    }
+
+    pub(super) fn set_address(&mut self, address: &str) {
+        (self.file, self.is_published) = (NormalisedLessonPath::of(address), true);
+    }
+
+    /// Whether a stored version is one of this lesson's, whatever title follows it.
+    fn has_version(&self, stored: Option<&str>) -> bool {
+        stored.is_some_and(|stored| self.versions.iter().any(|version| stored.starts_with(version)))
+    }
+
+    fn has_title(&self, stored: Option<&str>) -> bool {
+        stored.is_some_and(|stored| stored.ends_with(&self.title))
+    }
+
+    /// The addresses in a student's file at which a lesson with this name and these steps was done.
+    pub(super) fn addresses<'a>(
+        &self,
+        saved: &'a StoredProgress,
+        assignment: &AssignmentGrader,
+    ) -> Vec<&'a str> {
+        let named = saved
+            .record
+            .lessons
+            .iter()
+            .filter(|one| self.match_strength(&one.lesson, assignment.fits(one)).is_some());
+        named.map(|one| unversioned(&one.lesson)).filter(|name| !name.starts_with(OWN)).collect()
+    }
+
+    pub(super) fn find(
+        &self,
+        saved: &StoredProgress,
+        assignment: &AssignmentGrader,
+    ) -> Result<MatchedProgress, LocalizedText> {
+        let is_this = |stored: &str| self.match_strength(stored, true) > Some(MatchStrength::OtherFolder);
+        if let Some((_, why)) = saved.unread().find(|(stored, _)| is_this(stored)) {
+            return Err(say!("grade-unread", why));
+        }
+
+        let lessons = &saved.record.lessons;
+        let alike: Vec<(MatchStrength, &LessonProgress)> = lessons
+            .iter()
+            .filter_map(|one| Some((self.match_strength(&one.lesson, assignment.fits(one))?, one)))
+            .collect();
+        let Some(best) = alike.iter().map(|(likeness, _)| *likeness).max() else {
+            return self.find_by_runs(lessons, assignment);
+        };
+
+        let works =
+            merge_by_address(alike.iter().filter(|(likeness, _)| *likeness == best).map(|(_, one)| *one));
+        if best == MatchStrength::OtherFolder {
+            let names = all(works.iter().map(|work| unversioned(&work.lesson)));
+            return Err(say!("grade-other-folder", names, is_published = self.is_published));
+        }
+
+        let progress = pick_if_equivalent(works, assignment)?;
+        let has_namesake = best > MatchStrength::SameName
+            && alike.iter().any(|(likeness, _)| *likeness == MatchStrength::SameName);
+        let is_own = |(_, one): &(MatchStrength, &LessonProgress)| one.lesson.starts_with(OWN);
+        Ok(MatchedProgress {
+            doubt: (has_namesake && alike.iter().any(is_own)).then(|| say!("grade-other-copy")),
+            is_by_name: best == MatchStrength::SameName && !progress.lesson.starts_with(OWN),
+            progress,
+        })
+    }
+
+    /// Finds work by whether its runs fit the lesson. Release 53864b0 named a teacher's lesson after its
+    /// whole text, so any edit changes the name.
+    fn find_by_runs(
+        &self,
+        lessons: &[LessonProgress],
+        assignment: &AssignmentGrader,
+    ) -> Result<MatchedProgress, LocalizedText> {
+        let is_old_own =
+            |one: &&LessonProgress| one.lesson.starts_with(OWN) && split_version(&one.lesson).1.is_none();
+        let works = merge_by_address(
+            lessons.iter().filter(is_old_own).filter(|one| !one.works.is_empty() && assignment.fits(one)),
+        );
+        if works.is_empty() {
+            return Err(self.explain_no_match(lessons));
+        }
+        Ok(MatchedProgress {
+            progress: pick_if_equivalent(works, assignment)?,
+            doubt: Some(say!("grade-other-text")),
+            is_by_name: false,
+        })
+    }
+
+    /// Rates the progress stored under a name; `None` if it belongs to another lesson. `fits` is whether its
+    /// content suits this lesson.
+    fn match_strength(&self, stored: &str, fits: bool) -> Option<MatchStrength> {
+        let (name, version) = split_version(stored);
+        if name.starts_with(OWN) {
+            let has_title = self.has_version(version) && self.has_title(version);
+            let is_same = self.own_names.iter().any(|own| own == name);
+            return is_same.then_some(MatchStrength::Same).or(has_title.then_some(MatchStrength::SameName));
+        }
+
+        let released = || RELEASED.split(' ').map(split_version).find(|(released, _)| *released == name);
+        let has_steps = match version {
+            Some(_) => self.has_version(version),
+            None => released().map_or(fits, |(_, version)| self.has_version(version)),
+        };
+
+        let address = NormalisedLessonPath::of(name);
+        (has_steps && address.stem == self.file.stem).then(|| match address.folders_in_course() {
+            _ if address == self.file => MatchStrength::Same,
+            _ if self.is_published => MatchStrength::OtherFolder,
+            [] => MatchStrength::SameName,
+            folders if self.file.folders.ends_with(folders) => MatchStrength::Folders(folders.len()),
+            _ => MatchStrength::OtherFolder,
+        })
+    }
+
+    fn explain_no_match(&self, all: &[LessonProgress]) -> LocalizedText {
+        let stored = || all.iter().map(|one| split_version(&one.lesson));
+        let is_namesake = |(name, version)| stem(name) == self.file.stem || self.has_title(version);
+        let lesson = self.file.stem.as_str();
+        let twin = stored().find(|(_, version)| self.has_version(*version));
+        match twin {
+            _ if stored().any(is_namesake) => say!("grade-other-version", lesson),
+            Some((name, _)) if name.starts_with(OWN) => say!("grade-other-title"),
+            Some((name, _)) => say!("grade-other-name", name = stem(name)),
+            None if stored().any(|(name, _)| name.starts_with(OWN)) => say!("grade-other-lesson", lesson),
+            None => say!("grade-not-begun", lesson),
+        }
+    }
+}
+
+/// Merges progress that has the same address. If a student did both the lesson and the students' copy there,
+/// the first answer counts.
+fn merge_by_address<'a>(all: impl Iterator<Item = &'a LessonProgress>) -> Vec<LessonProgress> {
+    let mut works: Vec<LessonProgress> = Vec::new();
+    for one in all {
+        let address = |progress: &LessonProgress| NormalisedLessonPath::of(unversioned(&progress.lesson));
+        match works.iter_mut().find(|work| address(work) == address(one)) {
+            Some(first) => first.merge(&LessonProgress::default(), one),
+            None => works.push(one.clone()),
+        }
+    }
+    works
+}
+
+/// Returns one of the candidates if all earn the same grade, and otherwise an error.
+fn pick_if_equivalent(
+    mut works: Vec<LessonProgress>,
+    assignment: &AssignmentGrader,
+) -> Result<LessonProgress, LocalizedText> {
+    let differ = works.windows(2).any(|pair| assignment.grade(&pair[0]) != assignment.grade(&pair[1]));
+    let count = works.len();
+    works.pop().filter(|_| !differ).ok_or_else(|| say!("grade-ambiguous", count))
+}

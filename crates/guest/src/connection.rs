@@ -1,0 +1,64 @@
+//! The connection to a guest, which is the program under test: sends it an input, and classifies its failures
+//! to answer.
+
+use crate::checks::JudgeCheck;
+use crate::codec::excerpt;
+use crate::process::GuestProgram;
+use crate::step::GuestHandshake;
+use crate::verdict_text::say;
+use serde_json::Value;
+use std::time::{Duration, Instant};
+
+/// How many characters are kept of what a step prints, and of an error.
+pub const PRINTED_MAX: usize = 2000;
+
+/// A running program under test that has completed its handshake.
+pub struct GuestConnection {
+    pub program: Box<dyn GuestProgram>,
+    pub hello: GuestHandshake,
+    /// The wall-clock time limit for one answer.
+    pub limit: Duration,
+    /// Whether the program must not be used again, because it has exited, broken the protocol or is too slow.
+    pub is_broken: bool,
+}
+
+impl GuestConnection {
+    pub fn ask(&mut self, line: &str) -> Result<Value, (JudgeCheck, String)> {
+        // `Instant` is unavailable in a browser, where the sandbox ends an endless loop from outside.
+        let begun = cfg!(not(target_arch = "wasm32")).then(Instant::now);
+        self.is_broken = true;
+        let text = self
+            .program
+            .ask(line)
+            .map_err(|what| (JudgeCheck::HandlerFails, say!("verdict-program", what).into()))?;
+        let answer = serde_json::from_str(&text).ok().filter(Value::is_object);
+        let answer: Value = answer.ok_or_else(|| (JudgeCheck::Protocol, not_json(&text)))?;
+
+        // Our support libraries report an endless loop as an error after a timeout, and each replay would
+        // take as long.
+        let is_slow =
+            answer["error"]["exhausted"] == true || begun.is_some_and(|it| it.elapsed() >= self.limit / 2);
+        self.is_broken = if answer["error"].is_null() { answer["state"].is_null() } else { is_slow };
+        Ok(answer)
+    }
+}
+
+/// Describes the `error` field of an answer. The error's own text comes first, since it matters most to the
+/// learner.
+pub fn describe_error(error: &Value, handler: &str, input: String) -> String {
+    let text = error["text"].as_str().map_or_else(|| error.to_string(), String::from);
+    let mut text: String = text.trim_end().chars().take(PRINTED_MAX).collect();
+    text.extend((!text.ends_with(['.', '?', '!'])).then_some('.'));
+    let place = error["file"].as_str().zip(error["line"].as_u64());
+    let place = place.map(|(file, line)| format!("{}:{line}", excerpt(file))).unwrap_or_default();
+    say!("verdict-failed", text, has_place = !place.is_empty(), place, handler, input).into()
+}
+
+fn not_json(line: &str) -> String {
+    match serde_json::from_str::<Value>(line) {
+        Err(why) if line.starts_with('{') => {
+            say!("verdict-not-json", answer = excerpt(line), why = why.to_string()).into()
+        }
+        _ => say!("verdict-stray-output", line = excerpt(line)).into(),
+    }
+}

@@ -1,0 +1,271 @@
+//! Fault runs ("storms" in reports) for a Go solution: those random faults of `wavetank fuzz` that MIT's
+//! labrpc has too, and then a check of recovery.
+
+use super::host::SolutionUnderTest;
+use super::part::LabPart;
+use super::recovery::recover;
+use super::test_run::{LabTestRun, begin, isolate, propose};
+use crate::checks::JudgeCheck;
+use crate::explore::shrink_with;
+use crate::liveness::SECOND_US;
+use crate::raft::ServerId;
+use crate::sim::chaos::{self, heal_all, perturb_message};
+use crate::sim::{
+    Action, FaultChoice, LinkOptions, Packet, PacketContent, PacketName, Seed, Setup, SimOptions, World,
+    within,
+};
+use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
+
+/// How long a run injects faults, before scaling to the solution's election timeout.
+pub const FAULTS_DURATION_US: u64 = 5 * SECOND_US;
+/// The interval at which commands and extra faults are injected, between the planned faults.
+const TICK_US: u64 = 40_000;
+/// Shrinking ends after this many steps of the solution, which is a few seconds.
+const SHRINK_STEPS_MAX: u64 = 60_000;
+
+/// The replayable faults of one run, without the servers' start and the final healing.
+#[derive(Clone, Debug)]
+pub struct LabFaultRun(Recording);
+
+/// Runs until `end_us` or the first fatal finding, heals all faults, and checks recovery. Returns the faults
+/// that were injected.
+fn finish(trial: &mut LabTestRun, part: LabPart, end_us: u64) -> LabFaultRun {
+    trial.advance_to(end_us);
+    let end = RunTimestamp { at_us: trial.world.now_us(), k: 0 };
+    let setup = trial.world.setup().clone();
+    let actions = trial.actions.iter().skip(setup.servers.into()).cloned().collect();
+
+    for action in heal_all(&trial.world) {
+        trial.act(trial.timing().scale_action(action));
+    }
+    recover(trial, part);
+    LabFaultRun(Recording { actions, end, ..Recording::new(setup, StartState::Empty) })
+}
+
+/// Turns off duplication on a link, since MIT's labrpc never delivers a message twice.
+fn without_duplicates(link: LinkOptions) -> LinkOptions {
+    LinkOptions { duplicate_ppm: 0, ..link }
+}
+
+/// Adapts a planned fault to a part of the lab. `None` if it does not apply to Go solutions.
+fn adapt(action: Action, part: LabPart, world: &World) -> Option<Action> {
+    Some(match action {
+        Action::Crash { server } if part < LabPart::C => isolate(world, server),
+        Action::Restart { .. } if part < LabPart::C => Action::Heal,
+        Action::SetOptions { options } => {
+            Action::SetLink { from: None, to: None, link: without_duplicates(options.link) }
+        }
+        Action::SetLink { from, to, link } => Action::SetLink { from, to, link: without_duplicates(link) },
+        Action::Submit { .. } | Action::Propose { .. } | Action::Duplicate { .. } => return None,
+        // Only built-in servers support these actions.
+        Action::Fire { .. } | Action::Send { .. } | Action::StepDown { .. } => return None,
+        action => action,
+    })
+}
+
+/// A random decision in [`tick`].
+#[derive(Clone, Copy)]
+enum TickDecision {
+    DeposeLeader,
+    RestartServer,
+    DisturbMessage,
+    /// Hold back a reply to the leader that is being deposed.
+    HoldReply,
+    IsolateServer,
+    /// Give a command to the nth of the servers that consider themselves leader.
+    Propose(u64),
+}
+
+impl TickDecision {
+    /// The key of the random number that selects the server to restart or isolate.
+    const VICTIM_KEY: u64 = 0;
+
+    /// Returns the key of this decision's random numbers. Changing a key changes the run of every seed.
+    fn key(self) -> u64 {
+        match self {
+            Self::DeposeLeader => 1,
+            Self::RestartServer => 2,
+            Self::DisturbMessage => 3,
+            Self::HoldReply => 4,
+            Self::IsolateServer => 5,
+            Self::Propose(nth) => 10 + nth,
+        }
+    }
+
+    /// Returns the odds that a run may have for this decision, each as the N of "one in N".
+    fn possible_odds(self, part: LabPart) -> &'static [u64] {
+        // Snapshots need many commands, and leaders that last.
+        let has_snapshots = part == LabPart::D;
+        match self {
+            Self::DeposeLeader if has_snapshots => &[8, 30, 100],
+            Self::DeposeLeader => &[3, 8, 30],
+            Self::RestartServer if has_snapshots => &[10, 100],
+            Self::RestartServer => &[3, 10, 100],
+            Self::DisturbMessage => &[1, 2, 10],
+            Self::HoldReply => &[2],
+            Self::IsolateServer => &[5, 15],
+            Self::Propose(_) if has_snapshots => &[1, 2],
+            Self::Propose(_) => &[2, 3, 8],
+        }
+    }
+}
+
+/// Makes the random decisions of one tick.
+struct TickSampler {
+    seed: Seed,
+    now_us: u64,
+    part: LabPart,
+}
+
+impl TickSampler {
+    fn decides(&self, decision: TickDecision) -> bool {
+        // The odds are sampled for time 0, so they hold throughout the run.
+        let possible = decision.possible_odds(self.part);
+        let odds = possible[sample_below(self.seed, 0, decision.key(), possible.len() as u64) as usize];
+        sample_below(self.seed, self.now_us, decision.key(), odds) == 0
+    }
+
+    fn choose_victim(&self, world: &World) -> ServerId {
+        let servers = world.servers();
+        let slot = sample_below(self.seed, self.now_us, TickDecision::VICTIM_KEY, servers.len() as u64);
+        servers[slot as usize].node.id()
+    }
+}
+
+/// Returns a random number below `count` for the key `k`.
+fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
+    within(FaultChoice::Actions.sample(seed, at_us, k), 0, count - 1)
+}
+
+/// Injects random commands and faults. It often deposes the leader, since a solution's own timeouts cause few
+/// elections.
+fn tick(trial: &mut LabTestRun, part: LabPart) {
+    let sampler = TickSampler { seed: trial.world.setup().seed, now_us: trial.world.now_us(), part };
+
+    let leaders = trial.world.servers().iter().filter(|server| server.up && server.node.is_leader());
+    let leaders: Vec<ServerId> = leaders.map(|server| server.node.id()).collect();
+    for (nth, leader) in (0..).zip(leaders) {
+        if part >= LabPart::B && sampler.decides(TickDecision::Propose(nth)) {
+            propose(trial, leader);
+        }
+    }
+
+    if sampler.decides(TickDecision::DeposeLeader)
+        && let Some(leader) = trial.world.leader().map(|server| server.node.id())
+    {
+        depose(trial, leader, sampler.decides(TickDecision::HoldReply));
+    }
+
+    let server = sampler.choose_victim(&trial.world);
+    if part >= LabPart::C && sampler.decides(TickDecision::RestartServer) {
+        trial.act(Action::Crash { server });
+        trial.act(Action::Restart { server });
+    }
+    // A snapshot is only sent to a follower that has fallen behind.
+    if part == LabPart::D && sampler.decides(TickDecision::IsolateServer) {
+        isolate_only(trial, server);
+    }
+
+    if sampler.decides(TickDecision::DisturbMessage)
+        && let Some(action) = perturb_message(&trial.world)
+        && let Some(action) = adapt(action, part, &trial.world)
+    {
+        trial.act(action);
+    }
+}
+
+/// Isolates a leader. With `holds`, one message to it is held back until it leads a later term.
+fn depose(trial: &mut LabTestRun, leader: ServerId, holds: bool) {
+    let find_reply = |trial: &LabTestRun| {
+        let mut packets = trial.world.network().packets();
+        packets.find(|it| it.name.to.server() == Some(leader) && !it.held).map(|it| it.name)
+    };
+    if holds && trial.wait(trial.timing().scale_long(TICK_US) / 2, |trial| find_reply(trial).is_some()) {
+        // Move past this instant, since a replay applies actions only after all events of their time.
+        trial.advance_by(1);
+        find_reply(trial).map(|message| trial.act(Action::Hold { message }));
+    }
+    isolate_only(trial, leader);
+}
+
+fn isolate_only(trial: &mut LabTestRun, server: ServerId) {
+    trial.act(Action::Heal);
+    trial.act(isolate(&trial.world, server));
+}
+
+/// Finds a held-back message of an earlier term to the current leader.
+fn find_stale(trial: &LabTestRun) -> Option<PacketName> {
+    let leader = &trial.world.leader()?.node;
+    let is_stale = |it: &&Packet| matches!(&it.content, PacketContent::Raft(it) if it.to == leader.id() && it.term < leader.term());
+    trial.world.network().packets().filter(|it| it.held).filter(is_stale).map(|it| it.name).min()
+}
+
+/// Lets time pass. A new leader gets its stale messages at once, before it has heard from its followers.
+fn pass_to(trial: &mut LabTestRun, at_us: u64) {
+    while at_us > trial.world.now_us()
+        && trial.wait(at_us - trial.world.now_us(), |trial| find_stale(trial).is_some())
+    {
+        trial.advance_by(1);
+        if !find_stale(trial).is_some_and(|message| trial.act(Action::Deliver { message })) {
+            return trial.advance_to(at_us);
+        }
+    }
+}
+
+impl LabFaultRun {
+    pub fn sample(examinee: SolutionUnderTest, seed: u64) -> (LabFaultRun, LabTestRun) {
+        let (timing, part) = (examinee.timing, examinee.part);
+        let (setup, plan) = chaos::plan(Seed(seed), [3, 5, 3, 4, 3][(seed % 5) as usize], FAULTS_DURATION_US);
+        let options = timing.scale_options(SimOptions {
+            link: without_duplicates(setup.options.link),
+            ..SimOptions::default()
+        });
+        let mut trial = begin(examinee, &Setup { options, ..setup });
+
+        let mut plan = plan.into_iter().peekable();
+        for tick_us in (1..=FAULTS_DURATION_US / TICK_US).map(|nth| nth * TICK_US) {
+            while let Some((at_us, action)) = plan.next_if(|(at_us, _)| *at_us <= tick_us) {
+                pass_to(&mut trial, timing.scale_long(at_us));
+                adapt(action, part, &trial.world).map(|action| trial.act(timing.scale_action(action)));
+            }
+            pass_to(&mut trial, timing.scale_long(tick_us));
+            tick(&mut trial, part);
+        }
+        (finish(&mut trial, part, timing.scale_long(FAULTS_DURATION_US)), trial)
+    }
+
+    fn play(&self, examinee: SolutionUnderTest) -> (LabFaultRun, LabTestRun) {
+        let mut trial = begin(examinee, &self.0.setup);
+        for TimedAction { when, action } in &self.0.actions {
+            trial.advance_to(when.at_us);
+            match action {
+                Action::Propose { server, .. } => drop(propose(&mut trial, *server)),
+                action => drop(trial.act(action.clone())),
+            }
+        }
+        (finish(&mut trial, examinee.part, self.0.end.at_us), trial)
+    }
+
+    pub fn replay(&self, examinee: SolutionUnderTest) -> LabTestRun {
+        self.play(examinee).1
+    }
+
+    /// Returns a shorter run that still ends with a failure of `check`.
+    pub fn shrink(self, examinee: SolutionUnderTest, check: JudgeCheck) -> LabFaultRun {
+        let mut steps = 0;
+        let mut attempt = |simpler: &Recording, best: &Recording, _| {
+            // Only try fewer servers or actions: replays are too slow to also simplify options and times.
+            let size = |it: &Recording| (it.setup.servers, it.actions.len());
+            if simpler.setup.servers < 3 || size(simpler) >= size(best) {
+                return (None, true);
+            }
+
+            let (LabFaultRun(played), trial) = LabFaultRun(simpler.clone()).play(examinee);
+            let host = trial.host();
+            steps += host.steps + 100;
+            let fails = host.findings.end.as_ref().is_some_and(|end| end.finding.check == check);
+            (fails.then_some(played), steps < SHRINK_STEPS_MAX)
+        };
+        LabFaultRun(shrink_with(self.0, u32::MAX, &mut attempt).recording)
+    }
+}

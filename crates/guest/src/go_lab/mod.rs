@@ -1,0 +1,27 @@
+//! Tests a solution of MIT's Go lab (`docs/go-lab.md`), which the kit in `kits/go` runs in virtual time.
+//!
+//! All servers are the student's, and their messages stay in the Go process. So a solution can be tested as a
+//! *black box*, which shows only its term, whether it leads, and what it applies. If its state fields can be
+//! identified, each step is also checked against Figure 2.
+
+mod applied_commands;
+mod calibration;
+mod fault_runs;
+mod findings;
+mod host;
+mod kit_protocol;
+mod messages;
+mod part;
+mod pending_rpcs;
+mod recovery;
+mod report;
+mod server_names;
+mod server_state;
+mod severity;
+mod state_inference;
+mod suite;
+mod test_run;
+
+pub use kit_protocol::STATE_FIELDS;
+pub use part::LabPart;
+pub use suite::{LabTestOutcome, LabTestSuite};

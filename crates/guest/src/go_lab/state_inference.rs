@@ -1,0 +1,119 @@
+//! Infers a Go server's Raft state from its struct fields and from the messages that it has sent.
+
+use super::kit_protocol::StateFieldsUpdate;
+use super::messages::{empty_disk, read_entry, unsigned};
+use crate::raft::{
+    DurableState, HardState, Index, Log, Message, MessageBody, MessageProtocol, RoleName, ServerId, Term,
+};
+use crate::step::ReportedState;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The Raft fields of a Go server's memory or disk, as last reported.
+pub struct SolutionStateFields {
+    pub fields: StateFieldsUpdate,
+    pub log: Log,
+}
+
+impl SolutionStateFields {
+    pub fn new(servers: u8) -> SolutionStateFields {
+        SolutionStateFields { fields: StateFieldsUpdate::default(), log: empty_disk(servers).log }
+    }
+
+    pub fn update(&mut self, change: StateFieldsUpdate) {
+        self.log.truncate_after(Index(change.kept).min(self.log.last_index()));
+        self.log.extend(&change.entries.iter().map(read_entry).collect::<Vec<_>>());
+        self.fields = change;
+    }
+
+    pub fn term(&self) -> Term {
+        Term(unsigned(self.fields.current_term))
+    }
+
+    fn vote(&self) -> Option<ServerId> {
+        ServerId::new(u8::try_from(self.fields.voted_for.checked_add(1)?).ok()?)
+    }
+}
+
+/// The votes and leaders observed in a run. Solutions name their roles freely, and store other things in
+/// votedFor, so neither field is trusted.
+#[derive(Default)]
+pub struct ObservedVotesAndLeaders {
+    /// The votes cast, as (voter, term, candidate).
+    votes: BTreeSet<(ServerId, Term, ServerId)>,
+    leaders: BTreeSet<(Term, ServerId)>,
+}
+
+impl ObservedVotesAndLeaders {
+    pub fn note_leader(&mut self, term: Term, leader: ServerId) {
+        self.leaders.insert((term, leader));
+    }
+
+    pub fn has_led(&self, term: Term, server: ServerId) -> bool {
+        self.leaders.contains(&(term, server))
+    }
+
+    pub fn note_sent(&mut self, message: &Message) {
+        match message.body {
+            MessageBody::RequestVote { .. } => self.note_candidate(message.term, message.from),
+            MessageBody::RequestVoteReply { asked, granted: true } => {
+                self.votes.insert((message.from, asked, message.to));
+            }
+            _ => {}
+        }
+    }
+
+    pub fn note_candidate(&mut self, term: Term, candidate: ServerId) {
+        self.votes.insert((candidate, term, candidate));
+    }
+
+    /// Returns the vote that a server was seen to cast in its term, if its votedFor still reflects it.
+    fn read_vote(&self, voter: ServerId, memory: &SolutionStateFields) -> Option<ServerId> {
+        let (term, noted) = (memory.term(), memory.vote()?);
+        let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
+        // Some solutions overwrite votedFor with the term's leader, which also prevents a second vote.
+        let replaced = || {
+            ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted))
+        };
+        Some(noted).filter(has_voted).or_else(replaced)
+    }
+
+    pub fn read_disk(&self, server: ServerId, disk: &SolutionStateFields) -> DurableState {
+        let hard = HardState { term: disk.term(), voted_for: self.read_vote(server, disk) };
+        DurableState { hard, log: disk.log.clone(), snapshot: None, torn: None }
+    }
+
+    pub fn read_state(
+        &self,
+        server: ServerId,
+        role: RoleName,
+        memory: &SolutionStateFields,
+    ) -> ReportedState {
+        let of_peers = |indexes: &[i64]| -> BTreeMap<ServerId, i64> {
+            let all = ServerId::first(indexes.len() as u8).zip(indexes.iter().copied());
+            all.filter(|(peer, _)| *peer != server && role == RoleName::Leader).collect()
+        };
+        ReportedState {
+            role,
+            term: memory.term(),
+            vote: self.read_vote(server, memory),
+            log: memory.log.clone(),
+            commit: Index(unsigned(memory.fields.commit_index)),
+            leader: None,
+            next: of_peers(&memory.fields.next_index),
+            matched: of_peers(&memory.fields.match_index),
+        }
+    }
+
+    /// Whether a server has started an election, even if it has not sent its requests yet.
+    pub fn starts_election(
+        server: ServerId,
+        memory: &SolutionStateFields,
+        before: Term,
+        received: Option<&Message>,
+    ) -> bool {
+        let is_told = received.is_some_and(|message| {
+            message.term == memory.term() && message.protocol() == MessageProtocol::Raft
+        });
+        memory.term() > before && !is_told && memory.vote() == Some(server)
+    }
+}

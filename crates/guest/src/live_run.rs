@@ -1,0 +1,95 @@
+//! A live run of a learner's code, which the learner steers on the page. The sandbox simulates ahead of the
+//! page, and broken rules do not end the run.
+
+use crate::checks::CourseStage;
+use crate::failure::JudgeVerdict;
+use crate::protocol_host::GuestUnderTest;
+use crate::raft::ServerSet;
+use crate::sim::Setup;
+use crate::test_run::{GuestTestRun, empty_followers};
+use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
+use serde::{Deserialize, Serialize};
+
+/// The most steps in a live run. Each action replays the whole run, which takes some seconds at this length
+/// in Python.
+pub const LIVE_STEPS_MAX: usize = 30_000;
+/// The most steps whose printed output is sent to the page.
+const PRINTED_STEPS_MAX: usize = 5000;
+
+/// A request to simulate a run with a learner's code up to a given time.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct LiveRunRequest {
+    /// The cluster's size, seed and options.
+    pub setup: Setup,
+    /// The servers that run the learner's code.
+    pub seats: ServerSet,
+    /// Whether the learner's code must persist its own state, which early stages do for it.
+    pub saves: bool,
+    /// All actions of the run. The first ones boot the learner's servers, and may be omitted if there are no
+    /// others.
+    pub actions: Vec<TimedAction>,
+    /// The simulated time to advance to.
+    pub until_us: u64,
+}
+
+/// The result of simulating a run with a learner's code.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct LiveRunResult {
+    /// The recording with the answers of the learner's servers. It ends at the last action.
+    pub recording: Recording,
+    /// The number of events that the recorded answers cover.
+    pub events: u64,
+    /// The servers' printed output, by event number.
+    pub printed: Vec<(u64, String)>,
+    /// The error that ended the run, if a handler failed.
+    pub error: Option<String>,
+    /// The source line at which a handler failed.
+    pub line: Option<u64>,
+    /// Whether the run has reached its limit of steps.
+    pub is_full: bool,
+}
+
+impl LiveRunRequest {
+    pub(crate) fn stage(&self) -> CourseStage {
+        if self.saves { CourseStage::Survive } else { CourseStage::Commit }
+    }
+
+    pub(crate) fn begin(&self, examinee: GuestUnderTest) -> GuestTestRun {
+        let trial =
+            GuestTestRun::new(examinee, &self.setup, &empty_followers(self.setup.servers), self.seats, false);
+        // The page checks the properties itself, and can go on after a violation.
+        trial.host().ignores_properties = true;
+        trial
+    }
+
+    /// Whether `trial` is a prefix of the requested run, and so can be continued.
+    pub(crate) fn continues(&self, trial: &GuestTestRun) -> bool {
+        let is_ahead =
+            |rest: &[TimedAction]| rest.first().is_none_or(|next| next.when >= moment(&trial.world));
+        (trial.world.setup(), trial.world.guest_ids()) == (&self.setup, self.seats)
+            && self.actions.strip_prefix(&trial.actions[..]).is_some_and(is_ahead)
+    }
+
+    pub(crate) fn play(&self, trial: &mut GuestTestRun) -> LiveRunResult {
+        let has_room = |trial: &GuestTestRun| trial.host().answers.0.len() < LIVE_STEPS_MAX;
+        for stamped in self.actions.iter().skip(trial.actions.len()) {
+            trial.replay(stamped);
+        }
+        while has_room(trial) && trial.step(self.until_us) {}
+
+        let end = trial.actions.last().map_or(RunTimestamp::default(), |last| last.when);
+        let (is_full, actions) = (!has_room(trial), trial.actions.clone());
+        let recording = Recording { actions, end, ..trial.recording() };
+
+        let host = trial.host();
+        let printed = host.exchanges.iter().filter(|turn| !turn.printed.is_empty()).take(PRINTED_STEPS_MAX);
+        LiveRunResult {
+            recording,
+            events: trial.world.events(),
+            printed: printed.map(|turn| (turn.event.0, turn.printed.clone())).collect(),
+            error: host.finding.as_ref().map(|finding| JudgeVerdict::of(finding).sentence),
+            line: host.exchanges.last().and_then(|turn| turn.line),
+            is_full,
+        }
+    }
+}

@@ -1,0 +1,501 @@
+//! Connects the simulator to a program that speaks the guest protocol: forwards each input, checks the
+//! answer, and converts it into effects.
+
+use crate::check::Violation;
+use crate::checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
+use crate::codec::{ProtocolCodec, SenderContext};
+use crate::connection::{GuestConnection, PRINTED_MAX, describe_error};
+use crate::guest_host::GuestHost;
+use crate::judge::{JudgeContext, JudgeFinding, judge};
+use crate::process::lock;
+use crate::raft::{
+    self, DiskWrite, DurableState, Index, Message, MessageBody, MessageProtocol, ServerId, WriteToken,
+};
+use crate::server_state::GuestServerState;
+use crate::sim::guest::{GuestCall, GuestStepResult};
+use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, SamplePurpose, World, sample};
+use crate::step::{
+    DeclaredExtensions, ELECTION, GuestHandshake, GuestInput, GuestMessage, GuestStep, ReportedState, suffix,
+};
+use crate::time_scale::GuestTimeScale;
+use crate::timeline::guest_answers::{RecordedGuestStep, RecordedGuestSteps};
+use crate::transcript;
+use crate::verdict_text::say;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::{Arc, Mutex};
+
+const STEPS_MAX: usize = 100_000;
+/// The most steps in a run, including the idle ticks of a server that polls its timeouts.
+const TICKS_MAX: usize = 2_000_000;
+
+/// The program under test, with the stage, time scale and strictness of its tests.
+#[derive(Clone, Copy)]
+pub struct GuestUnderTest<'a> {
+    pub guest: &'a Arc<Mutex<GuestConnection>>,
+    pub stage: CourseStage,
+    pub timing: GuestTimeScale,
+    pub tolerance: FindingTolerance,
+}
+
+/// Which findings a test run continues after.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FindingTolerance {
+    /// Every deviation from Figure 2 ends the run.
+    Strict,
+    /// Harmless deviations from Figure 2 are only noted.
+    Habits,
+    /// The run continues even after errors, to show their consequences.
+    Errors,
+}
+
+/// A message's original JSON, and that of the request it answers, if known.
+#[derive(Clone)]
+struct JsonMessage {
+    json: Arc<Value>,
+    request: Option<Arc<Value>>,
+}
+
+/// One input to a server under test, and the server's answer.
+#[derive(Clone, Debug)]
+pub struct GuestExchange {
+    pub event: EventId,
+    pub at_us: u64,
+    pub server: ServerId,
+    pub input: GuestInput,
+    pub before: ReportedState,
+    /// The decoded step. `None` if the server failed or its answer was invalid.
+    pub step: Option<GuestStep>,
+    pub printed: String,
+    /// The source line at which the server's handler failed.
+    pub line: Option<u64>,
+}
+
+/// Drives and checks all servers under test in one run.
+pub struct ProtocolHost {
+    guest: Arc<Mutex<GuestConnection>>,
+    pub hello: GuestHandshake,
+    stage: CourseStage,
+    pub timing: GuestTimeScale,
+    tolerance: FindingTolerance,
+    /// How long a server may defer required work, such as a reply.
+    pub max_delay_us: Option<u64>,
+    codec: ProtocolCodec,
+    pub servers: BTreeMap<ServerId, GuestServerState>,
+    /// The JSON of the messages sent so far.
+    packets: HashMap<PacketName, JsonMessage>,
+    /// The messages of the current step, which the simulator has not named yet.
+    outgoing: Vec<JsonMessage>,
+    /// The request that arrived in each event, kept so that it can be attached to its reply.
+    requests: HashMap<EventId, Arc<Value>>,
+    committed: Index,
+    /// All steps except idle ticks.
+    pub exchanges: Vec<GuestExchange>,
+    pub answers: RecordedGuestSteps,
+    /// The finding that ended the run.
+    pub finding: Option<JudgeFinding>,
+    pub notes: Vec<JudgeFinding>,
+    /// Whether property violations are ignored, for example because the server lacks a rule of a later stage.
+    pub ignores_properties: bool,
+    /// The checks that were broken without ending the run.
+    pub tolerated: BTreeSet<JudgeCheck>,
+}
+
+impl GuestHost for ProtocolHost {
+    fn answer(&mut self, call: &GuestCall) -> Option<GuestStepResult> {
+        let report = self.step(call).map_err(|finding| self.finding = Some(finding)).ok()?;
+        let at_us = call.world.now_us();
+        self.answers.0.push(RecordedGuestStep {
+            event: call.id,
+            at_us,
+            server: call.server,
+            report: report.clone(),
+        });
+        Some(report)
+    }
+
+    fn record(&mut self, mut finding: JudgeFinding) {
+        finding.sentence = finding.sentence.format_with(&self.hello.naming).into();
+        if finding.habit.is_some() && self.tolerance == FindingTolerance::Strict {
+            finding.kind = FindingSeverity::Error;
+        }
+        // In a cluster with built-in servers, this otherwise harmless deviation can violate a property.
+        self.ignores_properties |= finding.habit == Some(MistakeConsequence::SafeAmongOwnKind);
+
+        match finding.kind {
+            FindingSeverity::Note if self.notes.iter().any(|note| note.check == finding.check) => {}
+            FindingSeverity::Note => self.notes.push(finding),
+            _ if self.tolerates_errors() => drop(self.tolerated.insert(finding.check)),
+            _ => drop(self.finding.get_or_insert(finding)),
+        }
+    }
+
+    /// Stores the JSON of outgoing messages under the names that the simulator gave them.
+    fn on_event(&mut self, event: &Event) {
+        let between_servers = event.sent.iter().filter(|name| name.to.server().is_some());
+        self.packets.extend(between_servers.copied().zip(self.outgoing.drain(..)));
+
+        if let EventKind::Delivered { message: name, content: PacketContent::Raft(message) } = &event.what
+            && let Some(written) =
+                self.packets.get(&PacketName { copy: 0, ..*name }).filter(|_| message.is_request())
+        {
+            self.requests.insert(event.id, Arc::clone(&written.json));
+        }
+        if let Some(change) = &event.change {
+            self.committed = self.committed.max(change.after.commit);
+        }
+    }
+
+    fn on_violations(&mut self, violations: &[Violation], server: Option<ServerId>) {
+        if let Some(violation) = violations.first().filter(|_| !self.ignores_properties) {
+            self.finding.get_or_insert_with(|| JudgeFinding::of_violation(violation, server));
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.finding.is_some()
+    }
+
+    fn timing(&self) -> GuestTimeScale {
+        self.timing
+    }
+
+    fn answers(&self) -> &RecordedGuestSteps {
+        &self.answers
+    }
+}
+
+impl ProtocolHost {
+    pub fn new(examinee: GuestUnderTest, servers: u8, committed: Index) -> ProtocolHost {
+        let GuestUnderTest { guest, stage, timing, tolerance } = examinee;
+        ProtocolHost {
+            guest: Arc::clone(guest),
+            hello: lock(guest).hello.clone(),
+            stage,
+            timing,
+            tolerance,
+            max_delay_us: Some(timing.scale_short(100_000)),
+            codec: ProtocolCodec::new(servers),
+            servers: BTreeMap::new(),
+            packets: HashMap::new(),
+            outgoing: Vec::new(),
+            requests: HashMap::new(),
+            committed,
+            exchanges: Vec::new(),
+            answers: RecordedGuestSteps::default(),
+            finding: None,
+            notes: Vec::new(),
+            ignores_properties: false,
+            tolerated: BTreeSet::new(),
+        }
+    }
+
+    pub fn tolerates_errors(&self) -> bool {
+        self.tolerance == FindingTolerance::Errors
+    }
+
+    fn step(&mut self, call: &GuestCall) -> Result<GuestStepResult, JudgeFinding> {
+        let (id, disk) = (call.server, &call.world.servers()[call.server.slot()].disk.durable);
+        if *call.input == raft::Input::Started {
+            self.servers.insert(id, GuestServerState::new(disk, self.servers.get(&id)));
+        }
+        let Some(mut seat) = self.servers.remove(&id) else {
+            return Err(JudgeFinding::new(
+                JudgeCheck::Protocol,
+                id,
+                say!("verdict-never-started", server = id).into(),
+            ));
+        };
+
+        let report = match self.input(call, &mut seat).filter(|input| self.is_in_stage(input)) {
+            Some(input) => self.handle_input(call, &mut seat, input, disk),
+            None => Ok(seat.report(call.world.servers().len() as u8)),
+        };
+        self.servers.insert(id, seat);
+        report
+    }
+
+    /// Whether the learner has a handler for this input by the current stage. A server that declares
+    /// extensions gets all inputs.
+    fn is_in_stage(&self, input: &GuestInput) -> bool {
+        let first = match input {
+            GuestInput::Start => CourseStage::Vote,
+            GuestInput::Timer(name) if name == ELECTION => CourseStage::Win,
+            GuestInput::Timer(_) => CourseStage::Vote,
+            GuestInput::Command(_) => CourseStage::Commit,
+            GuestInput::Message(mail) => first_stage(&mail.message),
+        };
+        first <= self.stage || self.hello.uses != DeclaredExtensions::default()
+    }
+
+    fn input(&mut self, call: &GuestCall, seat: &mut GuestServerState) -> Option<GuestInput> {
+        Some(match call.input {
+            raft::Input::Started => GuestInput::Start,
+            raft::Input::Fired(timer) => GuestInput::Timer(seat.fire(*timer, call.world.now_us())?),
+            raft::Input::Proposed(payloads) => GuestInput::Command(payloads.first()?.clone()),
+            raft::Input::Received(message) => {
+                GuestInput::Message(self.incoming_message(message, call.event?)?)
+            }
+            _ => return None,
+        })
+    }
+
+    fn incoming_message(&mut self, message: &Message, event: &Event) -> Option<GuestMessage> {
+        let EventKind::Delivered { message: name, .. } = &event.what else { return None };
+        let name = PacketName { copy: 0, ..*name };
+        let ours = || JsonMessage { json: Arc::new(self.codec.write_message(message)), request: None };
+        let JsonMessage { mut json, request } = self.packets.entry(name).or_insert_with(ours).clone();
+
+        // Unless it is late, a reply was sent in the event in which its request arrived.
+        let request = request.as_ref().or(event.causes[0].and_then(|cause| self.requests.get(&cause)));
+        if let Some(request) =
+            request.filter(|_| !message.is_request() && message.protocol() == MessageProtocol::Raft)
+        {
+            Arc::make_mut(&mut json)["request"] = Value::clone(request);
+        }
+        Some(GuestMessage { message: message.clone(), json, earlier: None })
+    }
+
+    fn encode_input(
+        &mut self,
+        call: &GuestCall,
+        seat: &GuestServerState,
+        input: &GuestInput,
+        disk: &DurableState,
+    ) -> String {
+        let (id, world) = (call.server, call.world);
+        let (kind, fields) = match input {
+            GuestInput::Start => {
+                let peers: Vec<ServerId> = world.ids().filter(|peer| *peer != id).collect();
+                // The seed has 31 bits, so that it fits an integer in every language.
+                let seed = sample(
+                    world.setup().seed,
+                    SamplePurpose::ElectionTimeout,
+                    0,
+                    id.number().into(),
+                    world.now_us(),
+                ) >> 33;
+                (
+                    "start",
+                    format!(
+                        r#""seed":{seed},"peers":{},"disk":{}"#,
+                        json!(peers),
+                        self.codec.write_disk(disk)
+                    ),
+                )
+            }
+            GuestInput::Timer(name) => ("timer", format!(r#""name":{}"#, json!(name))),
+            GuestInput::Command(payload) => {
+                ("command", format!(r#""command":{}"#, json!(self.codec.command(payload))))
+            }
+            GuestInput::Message(mail) => (
+                "message",
+                format!(r#""id":{},"from":"{}","message":{}"#, seat.inputs, mail.message.from, mail.json),
+            ),
+        };
+
+        let now_ms = (world.now_us() + seat.ahead_us) as f64 / 1000.0;
+        format!(r#"{{"in":"{kind}","to":"{id}","nowMs":{now_ms},{fields}}}"#)
+    }
+
+    fn handle_input(
+        &mut self,
+        call: &GuestCall,
+        seat: &mut GuestServerState,
+        input: GuestInput,
+        disk: &DurableState,
+    ) -> Result<GuestStepResult, JudgeFinding> {
+        let (id, at_us) = (call.server, call.world.now_us());
+        seat.inputs += 1;
+        let line = self.encode_input(call, seat, &input, disk);
+        let (before, printed) = (seat.state.clone(), String::new());
+        let mut turn = GuestExchange {
+            event: call.id,
+            at_us,
+            server: id,
+            input,
+            before,
+            step: None,
+            printed,
+            line: None,
+        };
+
+        let step = self.exchange(&line, &mut turn, seat, disk);
+        let report = step.as_ref().map_err(JudgeFinding::clone).and_then(|step| {
+            self.report(step, seat, call.world)
+                .map_err(|what| self.handler_finding(&turn, JudgeCheck::Protocol, what))
+        });
+        turn.step = step.ok();
+
+        let is_idle = turn.printed.is_empty() && turn.step.as_ref().is_some_and(GuestStep::is_idle_tick);
+        if !is_idle || self.finding.is_some() {
+            self.exchanges.push(turn);
+        }
+        report
+    }
+
+    fn handler_finding(&self, turn: &GuestExchange, check: JudgeCheck, what: String) -> JudgeFinding {
+        let said = say!(
+            "verdict-in-handler",
+            handler = handler(&turn.input),
+            input = self.describe_input(turn),
+            what
+        );
+        JudgeFinding::new(check, turn.server, said.into())
+    }
+
+    fn describe_input(&self, turn: &GuestExchange) -> String {
+        transcript::describe_input(turn.server, &turn.input, self.hello.naming).into()
+    }
+
+    fn exchange(
+        &mut self,
+        line: &str,
+        turn: &mut GuestExchange,
+        seat: &GuestServerState,
+        disk: &DurableState,
+    ) -> Result<GuestStep, JudgeFinding> {
+        if self.exchanges.len() >= STEPS_MAX || self.answers.0.len() >= TICKS_MAX {
+            let what = say!("verdict-step-limit", limit = self.answers.0.len()).into();
+            return Err(self.handler_finding(turn, JudgeCheck::Protocol, what));
+        }
+
+        let answer = lock(&self.guest).ask(line);
+        let answer = answer.map_err(|(check, what)| self.handler_finding(turn, check, what))?;
+        turn.printed = answer["printed"].as_str().unwrap_or_default().chars().take(PRINTED_MAX).collect();
+        turn.line = answer["error"]["line"].as_u64();
+
+        let after = self.codec.read_state(&answer, &seat.state);
+        // With a nextIndex below 1, the handler may crash or send an invalid request. Report that cause
+        // instead of the symptom.
+        let is_before_log =
+            |after: &ReportedState| after.leads() && after.next.values().any(|next| *next < 1);
+        let has_known_cause = self.stage >= CourseStage::Commit && after.as_ref().is_ok_and(is_before_log);
+        if !answer["error"].is_null() && !has_known_cause {
+            let sentence = describe_error(&answer["error"], handler(&turn.input), self.describe_input(turn));
+            return Err(JudgeFinding::new(JudgeCheck::HandlerFails, turn.server, sentence.into()));
+        }
+
+        let read = after.and_then(|after| {
+            let (id, step, input, open) = (turn.server, seat.inputs, &turn.input, &seat.observed.open);
+            let mut sender = SenderContext { id, term: after.term, step, input, open, answered: Vec::new() };
+            let effects = self.codec.read_effects(&answer, &mut sender, disk);
+            Ok((after, if has_known_cause { effects.unwrap_or_default() } else { effects? }))
+        });
+        let invalid = |why| {
+            self.handler_finding(turn, JudgeCheck::Protocol, say!("verdict-invalid-answer", why).into())
+        };
+        let (after, effects) = read.map_err(invalid)?;
+
+        let (server, input, before) = (turn.server, turn.input.clone(), seat.state.clone());
+        let (number, at_us) = (seat.inputs, turn.at_us + seat.ahead_us);
+        Ok(GuestStep { server, number, at_us, input, before, after, disk: disk.clone(), effects })
+    }
+
+    fn judge(&mut self, step: &GuestStep, seat: &mut GuestServerState, world: &World) {
+        let context = JudgeContext {
+            servers: world.servers().len() as u8,
+            uses: self.hello.uses,
+            naming: self.hello.naming,
+            polls: self.timing.polls,
+            max_delay_us: self.max_delay_us,
+            is_from_guest: step.received().is_some_and(|message| world.guest_ids().contains(message.from)),
+            saves: self.stage >= CourseStage::Survive,
+            committed: self.committed,
+        };
+
+        for finding in judge(step, context, &mut seat.observed) {
+            if finding.check.stage() <= self.stage {
+                self.record(finding);
+            } else {
+                self.ignores_properties |= finding.kind != FindingSeverity::Note
+                    || finding.habit == Some(MistakeConsequence::SafeAmongOwnKind);
+            }
+        }
+    }
+
+    /// Checks a step against Figure 2, and converts it into state and effects for the simulator.
+    fn report(
+        &mut self,
+        step: &GuestStep,
+        seat: &mut GuestServerState,
+        world: &World,
+    ) -> Result<GuestStepResult, String> {
+        self.judge(step, seat, world);
+
+        seat.state = step.after.clone();
+        let log = suffix(&step.before.log, &step.after.log);
+        let mut report = GuestStepResult { log, ..seat.report(world.servers().len() as u8) };
+
+        // Until the stage that teaches persistence, the server's state is saved automatically.
+        let (hard, log) = if self.stage >= CourseStage::Survive {
+            (step.disk_after().hard, &step.disk_after().log)
+        } else {
+            (report.hard, &step.after.log)
+        };
+        // The property checker treats a reported vote as final, so hide one that is neither saved nor
+        // revealed: a crash may undo it.
+        if hard != report.hard && !seat.observed.term.has_revealed_vote {
+            report.hard.voted_for = None;
+        }
+        let log = suffix(&step.disk.log, log);
+        if hard != step.disk.hard || log.is_some() {
+            report.effects.push(raft::Effect::Persist(DiskWrite {
+                token: WriteToken(0),
+                hard: Some(hard),
+                snapshot: None,
+                log,
+            }));
+        }
+
+        let (seed, server) = (world.setup().seed, u64::from(step.server.number()));
+        let draw = |nth| sample(seed, SamplePurpose::ElectionTimeout, nth + 1, server, step.at_us);
+        report.effects.extend(seat.translate_effects(step, draw)?);
+
+        // Sort by receiver, so that the iteration order of the server's map of peers does not affect the run.
+        let mut sent: Vec<&GuestMessage> = step.sent().collect();
+        sent.retain(|mail| {
+            first_stage(&mail.message) <= self.stage.max(CourseStage::Win)
+                || self.hello.uses != DeclaredExtensions::default()
+        });
+        sent.sort_by_key(|mail| mail.message.to);
+        let written = |mail: &&GuestMessage| JsonMessage {
+            json: Arc::clone(&mail.json),
+            request: mail.earlier.as_ref().map(|request| Arc::clone(&request.mail.json)),
+        };
+        self.outgoing = sent.iter().map(written).collect();
+        report
+            .effects
+            .extend(sent.into_iter().map(|mail| raft::Effect::Send(for_world(&mail.message), None)));
+        Ok(report)
+    }
+}
+
+/// Raises a reply's term to at least that of its request. Built-in servers would otherwise drop a reply that
+/// the tested implementation itself may accept.
+fn for_world(message: &Message) -> Message {
+    match message.body {
+        MessageBody::RequestVoteReply { asked, .. } | MessageBody::AppendEntriesReply { asked, .. } => {
+            Message { term: message.term.max(asked), ..message.clone() }
+        }
+        _ => message.clone(),
+    }
+}
+
+/// Returns the first stage of the course in which the server under test receives this type of message.
+fn first_stage(message: &Message) -> CourseStage {
+    match message.body {
+        MessageBody::RequestVote { .. } => CourseStage::Vote,
+        MessageBody::AppendEntries { .. } | MessageBody::AppendEntriesReply { .. } => CourseStage::Lead,
+        _ => CourseStage::Win,
+    }
+}
+
+fn handler(input: &GuestInput) -> &str {
+    match input {
+        GuestInput::Start => "start",
+        GuestInput::Timer(_) => "timer",
+        GuestInput::Command(_) => "command",
+        GuestInput::Message(_) => "message",
+    }
+}

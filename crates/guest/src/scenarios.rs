@@ -1,0 +1,64 @@
+//! Scenarios ("scenes" in reports): scripted tests in simulated time. They wait for states and not for
+//! particular messages, so they fit any implementation.
+
+mod clusters;
+mod initial_clusters;
+mod timeouts;
+
+use crate::checks::CourseStage;
+use crate::i18n::LocalizedText;
+use crate::protocol_host::GuestUnderTest;
+use crate::test_run::GuestTestRun;
+use crate::verdict_text::say;
+
+/// A scripted test of a cluster in simulated time.
+pub struct TestScenario {
+    /// Selects the scenario's title in the message `verdict-scene`.
+    name: &'static str,
+    stage: CourseStage,
+    /// The number of seeds with which the scenario is run.
+    pub seeds: u64,
+    pub play: fn(GuestUnderTest, u64) -> GuestTestRun,
+}
+
+const fn scenario(
+    name: &'static str,
+    stage: CourseStage,
+    seeds: u64,
+    play: fn(GuestUnderTest, u64) -> GuestTestRun,
+) -> TestScenario {
+    TestScenario { name, stage, seeds, play }
+}
+
+const SCENARIOS: [TestScenario; 20] = [
+    scenario("neededVote", CourseStage::Vote, 2, clusters::needed_vote),
+    scenario("timeouts", CourseStage::Win, 1, timeouts::all_isolated),
+    scenario("grantedVotes", CourseStage::Win, 1, timeouts::granted_votes),
+    scenario("refusedVotes", CourseStage::Win, 2, timeouts::refused_votes),
+    scenario("deposed", CourseStage::Win, 1, timeouts::deposed),
+    scenario("roughElection", CourseStage::Win, 12, clusters::election_on_bad_network),
+    scenario("singleServer", CourseStage::Win, 1, clusters::single_server),
+    scenario("heartbeats", CourseStage::Lead, 1, timeouts::heartbeats),
+    scenario("oldLeader", CourseStage::Lead, 1, timeouts::old_leader),
+    scenario("lostLeaders", CourseStage::Lead, 6, clusters::lost_leaders),
+    scenario("heartbeats", CourseStage::Follow, 1, timeouts::heartbeats),
+    scenario("repaired", CourseStage::Follow, 2, clusters::followers_are_repaired),
+    scenario("repairs", CourseStage::Commit, 2, clusters::leader_repairs_logs),
+    scenario("ownRepairs", CourseStage::Commit, 1, clusters::guests_repair_each_other),
+    scenario("figure8", CourseStage::Commit, 2, clusters::figure_8),
+    scenario("bareMajority", CourseStage::Commit, 3, clusters::bare_majority),
+    scenario("clients", CourseStage::Commit, 6, clusters::clients),
+    scenario("singleServer", CourseStage::Commit, 1, clusters::single_server),
+    scenario("crash", CourseStage::Survive, 40, clusters::crash),
+    scenario("singleServer", CourseStage::Survive, 1, clusters::single_server),
+];
+
+pub fn scenarios_of(stage: CourseStage) -> impl Iterator<Item = &'static TestScenario> {
+    SCENARIOS.iter().filter(move |scene| scene.stage == stage)
+}
+
+impl TestScenario {
+    pub fn name(&self) -> LocalizedText {
+        say!("verdict-test-scene", name = say!("verdict-scene", scene = self.name))
+    }
+}

@@ -1,0 +1,42 @@
+//! Builds the clusters with which scenarios begin, scaled to the tested server's election timeout.
+
+use crate::liveness::SECOND_US;
+use crate::protocol_host::GuestUnderTest;
+use crate::raft::{ServerSet, TimerRange};
+use crate::sim::notation::{self, ServerShorthand};
+use crate::sim::{LinkOptions, Setup, SimOptions};
+use crate::test_run::{GuestTestRun, empty_followers};
+
+pub fn parse_state(shorthand: &str) -> Vec<ServerShorthand> {
+    notation::parse(shorthand).expect("the scenes' states are valid")
+}
+
+pub fn mixed_cluster(
+    examinee: GuestUnderTest,
+    seed: u64,
+    start: &[ServerShorthand],
+    seats: ServerSet,
+) -> GuestTestRun {
+    let options = examinee.timing.scale_options(SimOptions::default());
+    GuestTestRun::new(
+        examinee,
+        &Setup { options, ..Setup::new(start.len() as u8, seed) },
+        start,
+        seats,
+        false,
+    )
+}
+
+pub fn guest_cluster(examinee: GuestUnderTest, servers: u8, seed: u64, link: LinkOptions) -> GuestTestRun {
+    let options = examinee.timing.scale_options(SimOptions { link, ..SimOptions::default() });
+    let setup = Setup { options, ..Setup::new(servers, seed) };
+    GuestTestRun::new(examinee, &setup, &empty_followers(servers), ServerSet::first(servers), false)
+}
+
+/// Starts a cluster in which only S1, the server under test, can time out.
+pub fn sole_candidate(examinee: GuestUnderTest, seed: u64, start: &[ServerShorthand]) -> GuestTestRun {
+    let election = TimerRange { min_us: 600 * SECOND_US, max_us: 600 * SECOND_US };
+    let options = SimOptions { election, ..examinee.timing.scale_options(SimOptions::default()) };
+    let setup = Setup { options, ..Setup::new(start.len() as u8, seed) };
+    GuestTestRun::new(examinee, &setup, start, ServerSet::first(1), false)
+}

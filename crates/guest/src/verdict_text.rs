@@ -1,0 +1,56 @@
+//! Helpers that build the text of test reports from the messages in `static/words/en/verdicts.ftl`.
+//!
+//! A [`LocalizedText`] is cheap to build, but formatting it takes a lock and a search. So it is formatted only for a
+//! finding.
+
+use crate::i18n::{LocalizedText, TextArgument};
+
+/// Like the usual `say!`, but without thousands separators, so that numbers look as in the learner's own
+/// output.
+macro_rules! say {
+    ($($message:tt)+) => { $crate::verdict_text::ungrouped($crate::i18n::say!($($message)+)) };
+}
+pub(crate) use say;
+
+/// Joins strings, servers and messages into one text. Unlike `format!`, it leaves the spelling of names open.
+macro_rules! concat_text {
+    ($only:expr $(,)?) => { $crate::i18n::TextArgument::from($only) };
+    ($first:expr, $($rest:tt)+) => { $crate::verdict_text::concat($first, $crate::verdict_text::concat_text!($($rest)+)) };
+}
+pub(crate) use concat_text;
+
+pub fn concat(first: impl Into<TextArgument>, second: TextArgument) -> TextArgument {
+    say!("verdict-concat", first = first.into(), second).into()
+}
+
+/// Returns the items as a set, such as `{S1, S2}`.
+pub fn in_braces(items: impl Iterator<Item = TextArgument>) -> TextArgument {
+    let items = items.reduce(|some, next| concat_text!(some, ", ", next));
+    concat_text!("{", items.unwrap_or_else(|| "".into()), "}")
+}
+
+/// Makes a message show 1234 instead of 1,234. A number then still selects a variant such as `[0]`, but no
+/// plural.
+pub fn ungrouped(said: LocalizedText) -> LocalizedText {
+    let mut plain = LocalizedText::new(said.name());
+    for (name, arg) in said.args() {
+        plain.set(
+            name,
+            if let TextArgument::Number(number) = arg { number.to_string().into() } else { arg.clone() },
+        );
+    }
+    plain
+}
+
+/// Appends to a finding's text a sentence that helps to find its cause.
+pub fn with_hint(finding: LocalizedText, hint: LocalizedText) -> LocalizedText {
+    say!("verdict-with-hint", finding, hint)
+}
+
+/// Joins clauses with the current language's comma.
+pub fn join_clauses(clauses: Vec<TextArgument>) -> TextArgument {
+    clauses
+        .into_iter()
+        .reduce(|some, next| say!("clause-next", some, next).into())
+        .unwrap_or_else(|| "".into())
+}

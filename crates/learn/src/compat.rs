@@ -1,0 +1,123 @@
+//! Names from earlier releases, kept so that programs written against them still compile. Do not use them here.
+//!
+//! Each module below is re-exported, hidden from the docs, by the module that had those names.
+
+use crate::learn::authoring::LessonDraft;
+use crate::learn::lesson::{Disqualification, GoalTracker, Lesson, LessonError, LessonStep, LessonTask};
+use wavetank_explore::SearchConfig;
+use wavetank_sim::timeline::{Recording, RecordingError, Run};
+
+pub mod console {
+    pub use crate::console::{
+        CommandHelp as Help, ConsoleCommand as Command, ConsoleOutput as Line, ConsoleShell as Shell,
+        OptionAssignment as Setting, ParsedRequest as Request, TargetRole as Target,
+    };
+}
+
+pub mod learn {
+    pub use crate::learn::{
+        authoring as author, broken_rules as broken, custom_lessons as own, progress as record,
+        rule_pairs as together, stored_progress as saved,
+    };
+}
+
+pub mod learn_authoring {
+    pub use crate::learn::authoring::{
+        AuthoringStep as Part, DraftCondition as Aim, GoalProposal as Proposal, LessonDraft as Draft,
+    };
+}
+
+pub mod learn_broken_rules {
+    pub use crate::learn::broken_rules::BrokenRuleDemo as Broken;
+}
+
+pub mod learn_figure2 {
+    pub use crate::learn::figure2::SourceExcerpt as Excerpt;
+}
+
+pub mod learn_grade {
+    pub use crate::learn::grade::{
+        AssignmentGrader as Assignment, QuestionStatistics as Item, StudentGrade as Grade,
+        TaskOutcome as Outcome,
+    };
+}
+
+pub mod learn_lesson {
+    pub use crate::learn::lesson::{
+        AnswerChoice as Choice, ChoiceCorrectness as Right, Disqualification as Foul, EventTrigger as Cause,
+        EvidenceRun as Evidence, ExperimentStep as MeasureStep, FewestMoves as Par, GeneratedQuiz as Quiz,
+        GoalTracker as Watch, InlineSpan as Span, LabelledGoal as Part, LessonControl as Control,
+        LessonError as Flaw, LessonImage as Picture, LessonPresentation as Presentation,
+        LessonScript as Script, LessonStep as Step, LessonTask as Task, MessageAction as Hand,
+        OrderVerdict as Verdict, OrderingPuzzle as Sorting, Paragraph as Text,
+        PredictionQuestion as Question, PuzzleEvent as Happening, ReferenceTarget as Thing,
+        ScriptCommand as Move, StartBlock as Opening, StuckReason as Stuck, TaskAttempt as Attempt,
+        parse_presented as parse_built_in,
+    };
+}
+
+pub mod learn_progress {
+    pub use crate::learn::progress::{
+        CourseProgress as Record, FileIntegrity as Seal, LessonProgress as Progress,
+        RecordedAnswer as Answer, SubmittedSolution as Work,
+    };
+}
+
+pub mod learn_stored_progress {
+    pub use crate::learn::stored_progress::StoredProgress as Saved;
+}
+
+#[doc(hidden)]
+impl LessonDraft {
+    pub fn goes_on(&self, run: &Recording) -> bool {
+        self.continues_from_turn(run)
+    }
+
+    pub fn gestures(&self) -> Result<u32, RecordingError> {
+        self.solution_moves()
+    }
+
+    pub fn written(&self) -> Result<String, RecordingError> {
+        self.to_markdown()
+    }
+
+    pub fn quest(&self) -> String {
+        self.search_goal()
+    }
+}
+
+#[doc(hidden)]
+impl LessonStep {
+    pub fn happen(&self, run: &mut Run) -> Result<(), LessonError> {
+        self.play_predicted_event(run)
+    }
+}
+
+#[doc(hidden)]
+impl Lesson {
+    pub fn quest(&self) -> Result<(Run, SearchConfig), LessonError> {
+        self.solution_search()
+    }
+
+    pub fn quest_of(&self, at: usize) -> Result<(Run, SearchConfig), LessonError> {
+        self.solution_search_of(at)
+    }
+}
+
+#[doc(hidden)]
+impl LessonTask {
+    pub fn foul(&self, run: &Recording) -> Option<Disqualification> {
+        self.disqualification(run)
+    }
+
+    pub fn misses_the_point(&self, run: &Recording) -> bool {
+        self.succeeds_with_rules_on(run)
+    }
+}
+
+#[doc(hidden)]
+impl GoalTracker {
+    pub fn gestures(&self) -> u32 {
+        self.moves()
+    }
+}

@@ -1,0 +1,43 @@
+//! Applies the console's actions to a run, and describes their results.
+
+use super::output::{ConsoleOutput, refusal_line};
+use crate::explain::{TraceContext, sentence};
+use crate::i18n::say;
+use crate::sim::{Action, ActionRefusal, EventId};
+use crate::timeline::{RunDriver, RunTimestamp};
+
+/// The run that commands act on, and a callback that sees each action before it is applied.
+pub(super) struct Executor<'a> {
+    pub(super) run: &'a mut dyn RunDriver,
+    pub(super) note: &'a mut dyn FnMut(RunTimestamp, &Action),
+}
+
+impl Executor<'_> {
+    /// Applies an action. In manual mode, disk writes complete at once.
+    pub(super) fn act(&mut self, action: Action) -> Result<EventId, ActionRefusal> {
+        (self.note)(self.run.run().stamp(), &action);
+        let result = self.run.act(action);
+        if self.run.run().world().is_manual() {
+            let now_us = self.run.run().world().now_us();
+            self.run.run_until(now_us);
+        }
+        result
+    }
+
+    /// Applies an action, and describes its event, or the one `skip` events later.
+    pub(super) fn act_and_describe(&mut self, action: Action, skip: u64) -> ConsoleOutput {
+        match self.act(action) {
+            Ok(id) => ConsoleOutput::Text(self.describe(EventId(id.0 + skip))),
+            Err(refusal) => refusal_line(&refusal),
+        }
+    }
+
+    /// Returns the sentence for an event.
+    pub(super) fn describe(&self, id: EventId) -> String {
+        let event = self.run.run().event(id);
+        event.map_or_else(
+            || say!("console-done").into(),
+            |event| sentence(event, TraceContext::of(self.run.run())).to_string(),
+        )
+    }
+}

@@ -1,0 +1,87 @@
+//! Parses the lines of a step that shows an experiment.
+
+use super::super::experiment_step::ExperimentStep;
+use super::super::{LessonScript, LessonStep};
+use super::LessonParser;
+use crate::i18n::say;
+
+/// The text before `:: measured`, and the condition after it.
+pub(in super::super) fn split_condition(text: &str) -> Option<(&str, &str)> {
+    let (words, condition) = text.rsplit_once("::")?;
+    Some((words, condition.trim_start().strip_prefix("measured ")?))
+}
+
+impl LessonParser<'_> {
+    /// Keeps the condition of an answer, and returns the rest of it. Format 1 has no experiments.
+    pub(super) fn take_measured_answer<'t>(&mut self, text: &'t str) -> Option<&'t str> {
+        let (words, condition) = split_condition(text).filter(|_| self.presentation.is_some())?;
+        self.measured.answers.push((self.line, condition.trim().into()));
+        Some(words)
+    }
+
+    /// Parses a `measure` block, or a `solution` or `wrong` block with a slider position. Returns `false` for
+    /// other blocks.
+    pub(super) fn take_measured_block(
+        &mut self,
+        name: &str,
+        begin: usize,
+        lines: &[(usize, &str)],
+        step: &mut LessonStep,
+    ) -> bool {
+        let at = match lines {
+            [(line, text)] => text.trim().strip_prefix("at=").map(|at| (*line, at.into())),
+            _ => None,
+        };
+        // The students' copy finds these blocks by their scripts.
+        let script = LessonScript { line: begin, moves: Vec::new() };
+        match (name, at) {
+            ("measure", _) => {
+                self.measured.block = (begin, lines.iter().map(|(_, text)| format!("{text}\n")).collect());
+            }
+            ("solution", Some(at)) => {
+                self.measured.solutions.push(at);
+                step.solutions.push(script);
+            }
+            ("wrong", Some(at)) => {
+                self.measured.wrong.push(at);
+                step.wrong_ways.push(script);
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// A step without commands or tools keeps the previous step's experiment.
+    pub(super) fn end_measured(&mut self, step: &LessonStep) {
+        let mut own = std::mem::take(&mut self.measured);
+        let lines = [&own.answers, &own.goals, &own.solutions, &own.wrong].into_iter().flatten();
+        let first_use = lines.map(|(line, _)| *line).min();
+        let has_run = step.opening.is_some()
+            || step.question.as_ref().is_some_and(|question| question.then.is_some())
+            || step.goals.len() > own.goals.len()
+            || step.solutions.len() > own.solutions.len()
+            || step.wrong_ways.len() > own.wrong.len()
+            || !step.wrong.is_empty()
+            || !self.shown.controls.is_empty()
+            || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty());
+
+        if own.block.0 == 0 {
+            if has_run && first_use.is_none() {
+                return;
+            }
+            let before = self.presentation.as_ref().and_then(|it| it.steps.last()?.measure.as_ref());
+            match (before, first_use) {
+                (Some(ExperimentStep { block, .. }), _) => own.block = block.clone(),
+                (None, Some(line)) => return self.report(line, say!("measure-no-block")),
+                (None, None) => return,
+            }
+        }
+
+        if has_run {
+            self.report(own.block.0.max(step.line), say!("measure-with-run"));
+        }
+        // An experiment's goals stay ticked once reached.
+        self.shown.kept.fill(true);
+        self.shown.measure = Some(own);
+    }
+}

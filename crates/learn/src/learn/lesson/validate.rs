@@ -1,0 +1,227 @@
+//! Validates a lesson by playing it in the simulator from start to finish.
+
+use super::experiment_step::ResultsCache;
+use super::markdown::suspect_directive;
+use super::script::LessonScript;
+use super::tools::tools_for_command;
+use super::{
+    AnswerChoice, AnswerKind, ChoiceCorrectness, GoalTracker, InlineSpan, Lesson, LessonError,
+    LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
+};
+use crate::i18n::{all, say};
+use crate::timeline::Run;
+
+/// Returns a parsed lesson's errors.
+///
+/// A valid lesson's steps all start, each prediction has exactly one right answer, every solution reaches all
+/// goals with the offered tools, and no `wrong` block reaches them.
+#[must_use]
+pub fn judge(lesson: &Lesson) -> Vec<LessonError> {
+    // Without the file, only the line of each paragraph's step is known.
+    let paragraphs = lesson.steps.iter().flat_map(|step| step.prose.iter().map(|text| (step.line, text)));
+    // Rebuild the source text. Adjacent spans are joined by a backslash, since an escape splits a span.
+    let as_typed = |span: &InlineSpan| match span {
+        InlineSpan::Plain(words) => words.clone(),
+        InlineSpan::Strong(words) => format!("**{words}**"),
+        _ => "``".into(),
+    };
+    let colon_lines =
+        paragraphs.map(|(line, text)| (line, Vec::from_iter(text.iter().map(as_typed)).join("\\")));
+    judge_presented(
+        lesson,
+        &LessonPresentation { colon_lines: colon_lines.collect(), ..LessonPresentation::plain(lesson) },
+    )
+}
+
+/// Like [`judge`], but also checks that `goal:` conditions hold at once, and that experiments give the stated
+/// results.
+#[must_use]
+pub fn judge_presented(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation)].concat()
+}
+
+/// Validates everything except the experiments, which can take seconds.
+pub(super) fn validate_runs(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+    let steps = 0..lesson.steps.len().min(presentation.steps.len());
+    let mut flaws = presentation.doubtful_lines();
+    for flaw in steps.flat_map(|at| validate_step(lesson, presentation, at).unwrap_or_else(|flaw| vec![flaw]))
+    {
+        // Every step that goes on from a faulty block fails in the same way.
+        if !flaws.contains(&flaw) {
+            flaws.push(flaw);
+        }
+    }
+    flaws
+}
+
+impl LessonPresentation {
+    /// The lines that are shown as text, but look like directives.
+    #[must_use]
+    pub fn doubtful_lines(&self) -> Vec<LessonError> {
+        self.colon_lines.iter().filter_map(|(number, line)| suspect_directive(line, *number)).collect()
+    }
+}
+
+fn validate_step(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    at: usize,
+) -> Result<Vec<LessonError>, LessonError> {
+    let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
+    let mut run = lesson.opening(at)?;
+    let mut flaws = Vec::new();
+    let from = run.world().events();
+    step.play_predicted_event(&mut run)?;
+    if presentation.is_assignment {
+        return Ok(flaws);
+    }
+
+    flaws.extend(validate_rule(step, &run, from));
+    flaws.extend(validate_question(lesson, presentation, at, &run));
+    if shown.measure.is_some() {
+        return Ok(flaws);
+    }
+
+    let mut early = track_goals(step, &run);
+    early.follow(&run, u64::MAX);
+    for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
+        flaws.push(LessonError { line: goal.line, what: say!("lesson-goal-from-the-start") });
+    }
+
+    for (n, solution) in step.solutions.iter().enumerate() {
+        let ScriptOutcome { goals, wrong, gestures, is_done } = play(step, shown, &run, solution)?;
+        if shown.plays {
+            continue;
+        }
+        validate_tools(step, solution, &mut flaws);
+        if !is_done && goals.iter().all(|reached| *reached) {
+            flaws.push(LessonError { line: solution.line, what: say!("lesson-goals-apart") });
+        }
+        if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
+            flaws.push(LessonError { line: solution.line, what: say!("lesson-not-par", gestures, par) });
+        }
+
+        let missed = step.goals.iter().zip(&goals).filter(|(_, reached)| !**reached);
+        flaws.extend(missed.map(|(goal, _)| LessonError {
+            line: solution.line,
+            what: say!("lesson-goal-missed", goal = goal.goal.to_string(), line = goal.line.to_string()),
+        }));
+        let taken = step.wrong.iter().zip(&wrong).filter(|(_, hit)| **hit);
+        flaws.extend(taken.map(|(wrong, _)| LessonError {
+            line: wrong.line,
+            what: say!("lesson-solution-called-wrong", line = solution.line.to_string()),
+        }));
+    }
+
+    let mut hit = vec![false; step.wrong.len()];
+    for way in &step.wrong_ways {
+        let ScriptOutcome { wrong, is_done, .. } = play(step, shown, &run, way)?;
+        if is_done {
+            flaws.push(LessonError { line: way.line, what: say!("lesson-wrong-way-leads-there") });
+        }
+        hit.iter_mut().zip(wrong).for_each(|(hit, now)| *hit |= now);
+    }
+    let never = step.wrong.iter().zip(&hit).filter(|(_, hit)| !**hit);
+    flaws.extend(
+        never.map(|(wrong, _)| LessonError { line: wrong.line, what: say!("lesson-reply-never-given") }),
+    );
+    Ok(flaws)
+}
+
+/// Returns a tracker for the step's goals, followed by its `wrong:` conditions.
+fn track_goals(step: &LessonStep, run: &Run) -> GoalTracker {
+    GoalTracker::new(run, step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone()).collect())
+}
+
+/// The result of playing a `solution` or `wrong` block.
+struct ScriptOutcome {
+    /// Which goals were reached, and which `wrong:` conditions held.
+    goals: Vec<bool>,
+    wrong: Vec<bool>,
+    gestures: u32,
+    is_done: bool,
+}
+
+fn play(
+    step: &LessonStep,
+    shown: &StepPresentation,
+    run: &Run,
+    way: &LessonScript,
+) -> Result<ScriptOutcome, LessonError> {
+    let (mut run, mut attempt) = (run.clone(), TaskAttempt::new(run, step, shown));
+    way.perform(&mut run)?;
+    attempt.follow(&run, u64::MAX);
+
+    let (goals, wrong) = attempt.watch().reached().split_at(step.goals.len());
+    let is_met = attempt.solution().is_some() || !shown.kept.contains(&false);
+    let is_done = is_met && goals.iter().all(|reached| *reached);
+    Ok(ScriptOutcome {
+        goals: goals.to_vec(),
+        wrong: wrong.to_vec(),
+        gestures: attempt.watch().moves(),
+        is_done,
+    })
+}
+
+fn validate_question(
+    lesson: &Lesson,
+    presentation: &LessonPresentation,
+    at: usize,
+    run: &Run,
+) -> Option<LessonError> {
+    let question = lesson.steps[at].question.as_ref()?;
+    let (right, scene) = (question.right_choices(run), (run.world(), run.checker()));
+    let is_undecided = |choice: &AnswerChoice| matches!(&choice.right, ChoiceCorrectness::If(goal) if !goal.is_decided(&scene));
+    if question.choices.iter().any(is_undecided)
+        || matches!(&presentation.steps[at].answer_kind, AnswerKind::Number(Some(it)) if !it.is_decided(&scene))
+    {
+        return Some(LessonError { line: question.line, what: say!("lesson-fate-unknown") });
+    }
+
+    let what = match (&presentation.steps[at].answer_kind, right.len()) {
+        (AnswerKind::One, 1) | (AnswerKind::Several, 1..) => return None,
+        (AnswerKind::Number(_), _) if presentation.right(lesson, at, run).is_some() => return None,
+        (AnswerKind::Number(_), _) => say!("lesson-number-out-of-range", most = super::NUMBER_MAX),
+        (_, count) => {
+            let lines = all(right.iter().map(|at| question.choices[*at].line.to_string()));
+            say!("lesson-right-answers", count, lines)
+        }
+    };
+    Some(LessonError { line: question.line, what })
+}
+
+/// Checks that the question's rule was evaluated in the predicted events, which begin at `from`.
+fn validate_rule(step: &LessonStep, run: &Run, from: u64) -> Option<LessonError> {
+    let question = step.question.as_ref()?;
+    let rule = question.rule()?;
+    let predicted = run.events().iter().filter(|event| event.id.0 >= from);
+    let applied = predicted.flat_map(|event| event.guards.iter()).any(|guard| guard.rule == rule);
+    (!applied)
+        .then(|| LessonError { line: question.line, what: say!("lesson-rule-idle", rule = rule.name()) })
+}
+
+/// Checks that a solution uses only tools that the step offers.
+fn validate_tools(step: &LessonStep, solution: &LessonScript, flaws: &mut Vec<LessonError>) {
+    let Some(tools) = &step.tools else { return };
+    for (line, one) in &solution.moves {
+        let acts: Vec<&str> = tools_for_command(one.word()).collect();
+        if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
+            let what = say!("lesson-tool-missing", command = one.word(), tools = all(acts));
+            flaws.push(LessonError { line: *line, what });
+        }
+    }
+}
+
+/// Runs a lesson's experiments. A students' copy has nothing to compare them with.
+fn validate_experiments(lesson: &Lesson, presentation: &super::LessonPresentation) -> Vec<LessonError> {
+    let mut cache = ResultsCache::default();
+    let judge =
+        |(step, shown): (&super::LessonStep, &super::StepPresentation)| match shown.measure.as_ref()? {
+            measure if presentation.is_assignment => measure.experiment().err(),
+            measure => measure.validate(step, &mut cache).err(),
+        };
+    let mut flaws: Vec<LessonError> =
+        lesson.steps.iter().zip(&presentation.steps).filter_map(judge).collect();
+    flaws.dedup();
+    flaws
+}

@@ -1,0 +1,165 @@
+//! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
+
+use super::lesson::{ExperimentStep, LEVEL_MAX, StepPresentation};
+use crate::sim::Digest;
+use crate::timeline::Recording;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+#[doc(hidden)]
+pub use crate::compat::learn_progress::*;
+
+/// The maximum size of a progress file, in bytes.
+pub const RECORD_MAX: usize = 16 << 20;
+/// The start of a file that contains its own digest.
+pub(super) const DIGEST_PREFIX: &str = "{\"seal\":\"";
+
+/// A prediction: which answer was chosen, and which was right.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RecordedAnswer {
+    /// The number of the answer that was chosen.
+    pub chosen: usize,
+    /// The number of the right answer.
+    pub right: usize,
+}
+
+/// A learner's solution to some goals of a step, which grading verifies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SubmittedSolution {
+    /// The number of the step, from 0.
+    pub step: usize,
+    /// The numbers of the goals, from 0.
+    pub goals: Vec<usize>,
+    /// The number of events before the learner's turn. In an experiment step, the slider's position instead.
+    pub from: u64,
+    /// The run up to the moment at which the goals were reached. In an experiment step, its first trial.
+    pub run: Arc<Recording>,
+}
+
+/// The decoded content of a [`SubmittedSolution`].
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum SolutionContent<'a> {
+    /// A run in which the learner's turn begins after `first_event` events.
+    Run { recording: &'a Recording, first_event: u64 },
+    /// The position of an experiment's slider.
+    Slider { experiment: &'a ExperimentStep, position: u64 },
+}
+
+// The stored format has no field for a slider's position, so these two functions keep it in `from`.
+impl SubmittedSolution {
+    /// Creates the solution to an experiment step. The format requires a run, but grading ignores `trial`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn from_slider(step: usize, goals: Vec<usize>, position: u64, trial: Recording) -> SubmittedSolution {
+        SubmittedSolution { step, goals, from: position, run: Arc::new(trial) }
+    }
+
+    /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn content<'a>(&'a self, step: &'a StepPresentation) -> SolutionContent<'a> {
+        match &step.measure {
+            Some(experiment) => SolutionContent::Slider { experiment, position: self.from },
+            None => SolutionContent::Run { recording: &self.run, first_event: self.from },
+        }
+    }
+}
+
+/// A learner's progress in one lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct LessonProgress {
+    /// The lesson's name, and its version if it has one.
+    pub lesson: String,
+    /// The step that was open last.
+    pub step: usize,
+    /// The learner's predictions, each with the index of its step.
+    pub answers: Vec<(usize, RecordedAnswer)>,
+    /// Which goals were reached, as numbers of step and goal.
+    pub reached: Vec<(usize, usize)>,
+    /// The solutions that reached those goals.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub works: Vec<SubmittedSolution>,
+    /// Whether the lesson was completed, with all of its goals.
+    pub done: bool,
+    /// In a challenge, the learner's fewest moves so far.
+    pub best: Option<u32>,
+    /// In a challenge, whether the learner has seen the solution. That freezes `best`.
+    pub looked: bool,
+}
+
+/// A learner's progress in all lessons.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct CourseProgress {
+    /// The lesson that is open.
+    pub open: Option<String>,
+    /// The progress of each lesson that was begun.
+    pub lessons: Vec<LessonProgress>,
+    /// The number of generated questions answered.
+    pub asked: u32,
+    /// The number of generated questions answered correctly.
+    pub right: u32,
+    /// The difficulty of the next generated question, from 0 to [`LEVEL_MAX`].
+    pub level: u32,
+}
+
+/// Whether a progress file matches its digest. This detects casual edits, but anyone can compute a new
+/// digest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileIntegrity {
+    /// The digest matches.
+    Whole,
+    /// The file was changed after it was saved.
+    Changed,
+    /// The file has no digest, as in earlier versions.
+    None,
+}
+
+fn digest(text: &str) -> String {
+    let mut digest = Digest::default();
+    digest.bytes(text.as_bytes());
+    digest.to_string()
+}
+
+impl CourseProgress {
+    /// Counts an answer to a generated question. A right one makes the next question harder, and a wrong one makes it easier.
+    pub fn count(&mut self, right: bool) {
+        self.asked = self.asked.saturating_add(1);
+        self.right = self.right.saturating_add(u32::from(right));
+        self.level = self.level.saturating_add_signed(if right { 1 } else { -1 }).min(LEVEL_MAX);
+    }
+
+    /// The record as a file: JSON, whose first field is the digest of everything that comes after it.
+    #[must_use]
+    pub fn to_file(&self) -> String {
+        with_digest(&serde_json::to_string(self).unwrap_or_default())
+    }
+
+    /// Parses a progress file, and checks its digest. `None` if the text is too long or no progress file.
+    #[must_use]
+    pub fn from_file(text: &str) -> Option<(CourseProgress, FileIntegrity)> {
+        let text = text.trim();
+        if text.len() > RECORD_MAX || !text.contains("\"lessons\"") {
+            return None;
+        }
+        Some((serde_json::from_str(text).ok()?, check_digest(text)))
+    }
+}
+
+/// Prepends a field with the digest of the other fields to a JSON object.
+pub(super) fn with_digest(json: &str) -> String {
+    let rest = json.trim_start_matches('{');
+    format!("{DIGEST_PREFIX}{}\",{rest}", digest(rest))
+}
+
+pub(super) fn check_digest(text: &str) -> FileIntegrity {
+    match text.trim().strip_prefix(DIGEST_PREFIX).and_then(|rest| rest.split_once("\",")) {
+        Some((seal, rest)) if seal == digest(rest) => FileIntegrity::Whole,
+        None if !text.contains("\"seal\"") => FileIntegrity::None,
+        _ => FileIntegrity::Changed,
+    }
+}

@@ -1,0 +1,265 @@
+//! Reads, merges and writes stored progress, without losing what another tab or a later version wrote.
+
+use super::progress::{
+    CourseProgress, DIGEST_PREFIX, FileIntegrity, LessonProgress, check_digest, with_digest,
+};
+use crate::i18n::{LocalizedText, say};
+use crate::spelling::parser_message;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+#[doc(hidden)]
+pub use crate::compat::learn_stored_progress::*;
+
+const LESSONS: &str = "lessons";
+const STUDENT: &str = "student";
+const SERVERS: &str = "servers";
+/// The longest name of a student, in characters.
+pub const STUDENT_MAX: usize = 100;
+
+/// Parsed progress, with the parts of its JSON that this version does not understand.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct StoredProgress {
+    /// The progress that this version can parse.
+    pub record: CourseProgress,
+    /// The raw top-level fields, and each lesson's raw JSON with the result of parsing it.
+    fields: Map<String, Value>,
+    lessons: Vec<(Value, Result<LessonProgress, String>)>,
+}
+
+impl StoredProgress {
+    /// Parses progress from the browser's storage or a file. An unreadable lesson does not affect the others.
+    ///
+    /// # Errors
+    /// A sentence that says why the text is not valid progress.
+    pub fn parse(text: &str) -> Result<StoredProgress, LocalizedText> {
+        let damaged = |why: serde_json::Error| say!("learn-record-damaged", why = parser_message(&why));
+        if !text.contains("\"lessons\"") && !text.starts_with(DIGEST_PREFIX) {
+            return Err(say!("learn-no-record", kind = crate::file_type::recognise(text).to_string()));
+        }
+
+        let mut fields: Map<String, Value> =
+            serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
+        fields.remove("seal");
+        let lessons = match fields.remove(LESSONS).unwrap_or_default() {
+            Value::Array(lessons) => lessons,
+            other => from_value(&other).map_err(damaged)?,
+        };
+
+        let read = |raw: Value| {
+            let progress = from_value::<LessonProgress>(&raw).map_err(|why| parser_message(&why));
+            (raw, progress)
+        };
+        let lessons: Vec<_> = lessons.into_iter().map(read).collect();
+        let mut record: CourseProgress = from_value(&Value::Object(fields.clone())).map_err(damaged)?;
+        record.lessons = lessons.iter().filter_map(|(_, progress)| progress.clone().ok()).collect();
+        Ok(StoredProgress { record, fields, lessons })
+    }
+
+    /// The lessons whose progress can't be read, each with the reason.
+    pub fn unread(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.lessons.iter().filter_map(|(raw, read)| {
+            Some((raw["lesson"].as_str().unwrap_or("?"), read.as_ref().err()?.as_str()))
+        })
+    }
+
+    /// The name or ID that the learner has given; empty if there is none.
+    #[must_use]
+    pub fn student(&self) -> String {
+        let name = self.fields.get(STUDENT).and_then(Value::as_str).unwrap_or_default();
+        name.trim().chars().take(STUDENT_MAX).collect()
+    }
+
+    /// Sets the learner's name or ID.
+    pub fn set_student(&mut self, name: &str) {
+        self.fields.insert(STUDENT.into(), name.into());
+    }
+
+    /// The code of the learner's own Raft server in a programming language.
+    #[must_use]
+    pub fn server(&self, language: &str) -> Option<&str> {
+        self.fields.get(SERVERS)?.get(language)?.as_str()
+    }
+
+    /// Sets the code of the learner's server for a language.
+    pub fn set_server(&mut self, language: &str, code: &str) {
+        let mut servers = self.fields.get(SERVERS).and_then(Value::as_object).cloned().unwrap_or_default();
+        servers.insert(language.into(), code.into());
+        self.fields.insert(SERVERS.into(), servers.into());
+    }
+
+    /// Replaces this progress with `new`, but keeps the lessons that could not be parsed.
+    pub fn replace(&mut self, mut new: StoredProgress) {
+        self.lessons.retain(|lesson| lesson.1.is_err() && !new.lessons.contains(lesson));
+        new.lessons.append(&mut self.lessons);
+        *self = new;
+    }
+
+    /// Adds the work of another record. Where both have an answer to a question, or a name, this one's stays.
+    pub fn merge(&mut self, other: StoredProgress) {
+        if self.student().is_empty() {
+            self.fields.remove(STUDENT);
+        }
+        for (name, value) in other.fields {
+            if !self.fields.contains_key(&name) {
+                self.fields.insert(name, value);
+            }
+        }
+        merge(&mut self.lessons, &[], &other.lessons, PartialEq::eq);
+
+        // The two tallies may count the same answers, so they can't be added.
+        if other.record.asked > self.record.asked {
+            self.record.asked = other.record.asked;
+            self.record.right = other.record.right;
+            self.record.level = other.record.level;
+        }
+
+        for theirs in other.record.lessons {
+            match self.record.lessons.iter_mut().find(|ours| ours.lesson == theirs.lesson) {
+                Some(ours) => {
+                    ours.best = ours.best.into_iter().chain(theirs.best).min();
+                    ours.merge(
+                        &LessonProgress::default(),
+                        &LessonProgress { step: ours.step.max(theirs.step), ..theirs },
+                    );
+                }
+                None => self.record.lessons.push(theirs),
+            }
+        }
+    }
+
+    /// The record as JSON. Lessons that were not read, or not changed, are written as they were.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        let mut fields = self.fields.clone();
+        let known =
+            to_value(&CourseProgress { lessons: Vec::new(), open: self.record.open.clone(), ..self.record });
+        fields.extend(known.as_object().cloned().unwrap_or_default());
+
+        let unread = self.lessons.iter().filter(|(_, read)| read.is_err()).map(|(raw, _)| raw.clone());
+        let written = |progress: &LessonProgress| {
+            let same = self.lessons.iter().find(|(_, read)| read.as_ref() == Ok(progress));
+            same.map_or_else(|| to_value(progress), |(raw, _)| raw.clone())
+        };
+        fields.insert(LESSONS.into(), unread.chain(self.record.lessons.iter().map(written)).collect());
+        Value::Object(fields).to_string()
+    }
+
+    /// Returns the JSON with its digest, for saving as a file.
+    #[must_use]
+    pub fn to_file(&self) -> String {
+        if self.unread().next().is_none() && self.student().is_empty() && !self.fields.contains_key(SERVERS) {
+            self.record.to_file()
+        } else {
+            with_digest(&self.to_json())
+        }
+    }
+
+    /// Checks the digest of `text`, from which this was parsed. Changed whitespace does not count as an edit.
+    #[must_use]
+    pub fn seal(&self, text: &str) -> FileIntegrity {
+        let own = |text: &str| serde_json::from_str::<Value>(text).ok().map(|file| file["seal"].clone());
+        match check_digest(text) {
+            FileIntegrity::Changed if own(text) == own(&self.to_file()) => FileIntegrity::Whole,
+            seal => seal,
+        }
+    }
+}
+
+// Convert through strings, so that the wasm binary needs no second serialiser and deserialiser for runs.
+
+fn from_value<T: DeserializeOwned>(value: &Value) -> serde_json::Result<T> {
+    serde_json::from_str(&value.to_string())
+}
+
+fn to_value(value: &impl Serialize) -> Value {
+    serde_json::to_string(value).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
+}
+
+impl LessonProgress {
+    /// Makes the changes from `before` to `after` in this progress, which another tab may have changed since `before`.
+    pub fn merge(&mut self, before: &LessonProgress, after: &LessonProgress) {
+        merge(&mut self.answers, &before.answers, &after.answers, |one, other| one.0 == other.0);
+        merge(&mut self.reached, &before.reached, &after.reached, PartialEq::eq);
+        merge(&mut self.works, &before.works, &after.works, PartialEq::eq);
+        // A result counts only if the solution had not been seen, in any tab.
+        self.best = self.best.into_iter().chain(after.best.filter(|_| !self.looked)).min();
+        (self.step, self.done, self.looked) =
+            (after.step, self.done || after.done, self.looked || after.looked);
+    }
+}
+
+/// Applies the changes from `before` to `after` to `list`. Existing items win, so the first prediction
+/// counts.
+fn merge<T: Clone + PartialEq>(list: &mut Vec<T>, before: &[T], after: &[T], is_same: fn(&T, &T) -> bool) {
+    list.retain(|one| after.contains(one) || !before.contains(one));
+    for new in after.iter().filter(|one| !before.contains(one)) {
+        if !list.iter().any(|one| is_same(one, new)) {
+            list.push(new.clone());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::learn::progress::RecordedAnswer;
+
+    #[test]
+    fn what_a_later_version_wrote_is_written_back() {
+        let text =
+            r#"{"badges":[1],"lessons":[{"lesson":"a","step":"intro"},{"lesson":"b","stars":3,"step":2}]}"#;
+        let mut saved = StoredProgress::parse(text).unwrap();
+        assert_eq!(saved.unread().map(|(lesson, _)| lesson).collect::<Vec<_>>(), ["a"]);
+        assert_eq!(saved.record.lessons[0].step, 2);
+        saved.record.lessons.push(LessonProgress { lesson: "c".into(), ..LessonProgress::default() });
+        let (old, new): (Value, Value) = (text.parse().unwrap(), saved.to_json().parse().unwrap());
+        assert_eq!(new["lessons"].as_array().unwrap()[..2], old["lessons"].as_array().unwrap()[..]);
+        assert_eq!((&new["badges"], &new["lessons"][2]["lesson"]), (&old["badges"], &"c".into()));
+        assert_eq!(
+            StoredProgress::parse(&saved.to_file()).unwrap().seal(&saved.to_file()),
+            FileIntegrity::Whole
+        );
+    }
+
+    #[test]
+    fn merging_adds_the_other_work_once_and_keeps_the_first_answer() {
+        let ours = r#"{"asked":2,"lessons":[{"lesson":"a","step":4,"answers":[[1,{"chosen":0,"right":1}]]},{"lesson":"b","done":true}]}"#;
+        let theirs = r#"{"student":"007","asked":5,"lessons":[{"lesson":"later","step":"intro"},{"lesson":"c","stars":3},
+            {"lesson":"a","best":3,"answers":[[1,{"chosen":1,"right":1}],[2,{"chosen":2,"right":2}]]}]}"#;
+        let mut saved = StoredProgress::parse(ours).unwrap();
+        saved.merge(StoredProgress::parse(theirs).unwrap());
+        let once = saved.to_json();
+        saved.merge(StoredProgress::parse(theirs).unwrap());
+        assert_eq!(saved.to_json(), once);
+        let [a, b, _] = &saved.record.lessons[..] else { panic!("{once}") };
+        assert_eq!(a.answers.iter().map(|(_, answer)| answer.chosen).collect::<Vec<_>>(), [0, 2]);
+        assert_eq!((a.step, a.best, b.done, saved.record.asked), (4, Some(3), true, 5));
+        assert!(saved.student() == "007" && once.contains("intro") && once.contains("stars"), "{once}");
+    }
+
+    #[test]
+    fn two_tabs_in_one_lesson_keep_each_others_work_and_the_first_prediction() {
+        let answer = |chosen| (1, RecordedAnswer { chosen, right: 0 });
+        let before = LessonProgress { reached: vec![(0, 0), (5, 0)], ..LessonProgress::default() };
+        let mut stored = LessonProgress {
+            answers: vec![answer(1)],
+            reached: vec![(0, 0), (5, 0), (2, 0)],
+            done: true,
+            ..before.clone()
+        };
+        stored.merge(
+            &before,
+            &LessonProgress {
+                step: 3,
+                answers: vec![answer(0)],
+                reached: vec![(0, 0), (3, 1)],
+                ..before.clone()
+            },
+        );
+        assert_eq!((stored.answers, stored.reached), (vec![answer(1)], vec![(0, 0), (2, 0), (3, 1)]));
+        assert!(stored.done && stored.step == 3);
+    }
+}

@@ -1,0 +1,25 @@
+//! The types of the goal language.
+
+use crate::i18n::TextArgument;
+
+/// The type of an expression in a goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum GoalExprType {
+    /// A boolean.
+    Truth,
+    /// A term, an index or a count.
+    Number,
+    /// A server, or none.
+    Server,
+    /// A role; a server that is down has none.
+    Role,
+    /// The terms of a log.
+    Log,
+}
+
+/// Lets an error message choose its wording by type.
+impl From<GoalExprType> for TextArgument {
+    fn from(kind: GoalExprType) -> TextArgument {
+        TextArgument::Name(format!("{kind:?}").to_lowercase())
+    }
+}

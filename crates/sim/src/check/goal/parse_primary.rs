@@ -1,0 +1,230 @@
+//! Parses the primary expressions of the goal language: literals, variables and function calls.
+
+use super::builtins::{GoalBuiltin, KEYWORDS, ROLES, SPECIAL_FORMS};
+use super::expr_type::GoalExprType;
+use super::lexer::{GoalToken, GoalTokenKind};
+use super::parser::{GoalParseResult, GoalParser, count_bindings, looks_like_server_id};
+use super::syntax::{GoalExpr, MemoryBitRange, QuantifiedVariable, VariableDomain, role_name};
+use super::{GoalParseError, MEMORY_MAX};
+use crate::check::Property;
+use crate::i18n::{all, say};
+use crate::raft::{MAX_SERVERS, RoleName, ServerId};
+use crate::sim::notation;
+use crate::spelling::nearest;
+
+impl GoalParser {
+    pub(super) fn primary(&mut self) -> GoalParseResult {
+        match self.peek().clone() {
+            GoalTokenKind::Digits(digits) => {
+                let number = self.number(&digits)?;
+                self.next();
+                Ok(GoalExpr::Number(number))
+            }
+            GoalTokenKind::Dotted(digits) => match notation::read_terms(&digits) {
+                Some(terms) => {
+                    self.next();
+                    Ok(GoalExpr::Log(terms))
+                }
+                None => self.fail(say!("goal-no-log", found = self.describe_token())),
+            },
+            GoalTokenKind::Symbol("(") => {
+                self.next();
+                let inside = self.expression()?;
+                self.expect_symbol(")", say!("goal-close-parenthesis"))?;
+                Ok(inside)
+            }
+            GoalTokenKind::Word(word) => self.parse_identifier(&word),
+            GoalTokenKind::End => self.fail(say!("goal-no-condition")),
+            GoalTokenKind::Symbol(_) => self.fail(say!("goal-unexpected", found = self.describe_token())),
+        }
+    }
+
+    fn parse_identifier(&mut self, word: &str) -> GoalParseResult {
+        let is_call =
+            matches!(self.tokens.get(self.at + 1), Some(GoalToken { piece: GoalTokenKind::Symbol("("), .. }));
+        if looks_like_server_id(word) {
+            let unknown = |_: String| {
+                self.fail(say!(
+                    "goal-no-server",
+                    found = self.describe_token(),
+                    most = MAX_SERVERS.to_string()
+                ))
+            };
+            let id: ServerId = word.parse().or_else(unknown)?;
+            self.facts.highest = self.facts.highest.max(Some(id));
+            self.next();
+            return Ok(GoalExpr::Server(id));
+        }
+
+        if let Some(variable) = self.scope.iter().find(|known| known.name.eq_ignore_ascii_case(word)) {
+            let variable = variable.clone();
+            self.next();
+            return Ok(GoalExpr::Variable(variable));
+        }
+
+        let lower = word.to_ascii_lowercase();
+        let roles = [RoleName::Follower, RoleName::PreCandidate, RoleName::Candidate, RoleName::Leader];
+        if let Some(role) =
+            roles.into_iter().find(|&role| !is_call && role_name(role).eq_ignore_ascii_case(word))
+        {
+            self.next();
+            return Ok(GoalExpr::Role(role));
+        }
+
+        match lower.as_str() {
+            "none" => self.consume_as(GoalExpr::NoServer),
+            "empty" => self.consume_as(GoalExpr::Log(Vec::new())),
+            "violated" if !is_call => self.consume_as(GoalExpr::Violated(None)),
+            "count" | "once" | "committed" | "lost" | "violated" => {
+                self.next();
+                self.expect_symbol("(", say!("goal-takes-parentheses", word))?;
+                let whole = self.parse_special_form(&lower)?;
+                self.expect_symbol(")", say!("goal-close-parenthesis"))?;
+                Ok(whole)
+            }
+            _ => match GoalBuiltin::of(word) {
+                Some(known) => self.parse_call(known),
+                None => self.unknown_name_error(word),
+            },
+        }
+    }
+
+    fn consume_as(&mut self, expr: GoalExpr) -> GoalParseResult {
+        self.next();
+        Ok(expr)
+    }
+
+    fn unknown_name_error(&self, word: &str) -> GoalParseResult {
+        let words = GoalBuiltin::ALL.iter().map(|word| word.name());
+        let words = words.chain(ROLES).chain(SPECIAL_FORMS).chain(KEYWORDS);
+        let words = words.chain(self.scope.iter().map(|variable| variable.name.as_str()));
+        match nearest(word, words) {
+            Some(near) => self.fail(say!("goal-misspelled", found = self.describe_token(), near)),
+            None if word.len() == 1 => self.fail(say!(
+                "goal-unknown-variable",
+                found = self.describe_token(),
+                most = MAX_SERVERS.to_string(),
+                word
+            )),
+            None => self.fail(say!("goal-unknown", found = self.describe_token())),
+        }
+    }
+
+    /// Parses a built-in function and its arguments.
+    fn parse_call(&mut self, word: GoalBuiltin) -> GoalParseResult {
+        self.next();
+        let kinds = word.arguments();
+        if kinds.is_empty() {
+            return Ok(GoalExpr::Word(word, Vec::new()));
+        }
+
+        let example = match kinds {
+            [GoalExprType::Server] => "(S1)",
+            [GoalExprType::Server, GoalExprType::Server] => "(S1, S2)",
+            [GoalExprType::Server, _] => "(S1, 2)",
+            _ => "(2)",
+        };
+        let example = say!("goal-write", example = format!("{}{example}", word.name()));
+
+        self.expect_symbol("(", example.clone())?;
+        let mut arguments = Vec::new();
+        for (number, &kind) in kinds.iter().enumerate() {
+            if number > 0 {
+                self.expect_symbol(",", example.clone())?;
+            }
+            arguments.push(self.parse_typed(kind, GoalParser::argument)?);
+        }
+        self.expect_symbol(")", example)?;
+        Ok(GoalExpr::Word(word, arguments))
+    }
+
+    fn argument(&mut self) -> GoalParseResult {
+        self.nested(GoalParser::sum)
+    }
+
+    /// Parses the arguments of a function with its own syntax, such as `count` or `committed`.
+    fn parse_special_form(&mut self, word: &str) -> GoalParseResult {
+        match word {
+            "count" => {
+                let (variables, part) = self.quantified()?;
+                Ok(GoalExpr::Count(variables, Box::new(part)))
+            }
+            "once" => {
+                let column = self.column();
+                let part = self.condition()?;
+                let recall = self.allocate_memory(&[&part], column)?;
+                Ok(GoalExpr::Once(Box::new(part), recall))
+            }
+            "committed" => {
+                let index = Box::new(self.parse_typed(GoalExprType::Number, GoalParser::argument)?);
+                let of = if self.take_word("of") { Some(Box::new(self.term()?)) } else { None };
+                let within = if self.take_word("in") { Some(Box::new(self.term()?)) } else { None };
+                Ok(GoalExpr::Committed { index, of, within })
+            }
+            "lost" => {
+                let column = self.column();
+                let index = self.parse_typed(GoalExprType::Number, GoalParser::argument)?;
+                if !self.take_word("of") {
+                    return self.fail(say!("goal-lost-needs-term"));
+                }
+                let of = self.term()?;
+                let recall = self.allocate_memory(&[&index, &of], column)?;
+                Ok(GoalExpr::Lost { index: Box::new(index), of: Box::new(of), recall })
+            }
+            _ => self.property(),
+        }
+    }
+
+    /// Parses `term 3` after `of` or `in`.
+    fn term(&mut self) -> GoalParseResult {
+        if !self.take_word("term") {
+            return self.fail(say!("goal-needs-term"));
+        }
+        self.parse_typed(GoalExprType::Number, GoalParser::argument)
+    }
+
+    fn property(&mut self) -> GoalParseResult {
+        let names = || Property::ALL.into_iter().map(|property| (property.word(), property));
+        let GoalTokenKind::Word(word) = self.peek() else {
+            return self.fail(say!("goal-needs-property", found = self.describe_token()));
+        };
+
+        if let Some((_, property)) = names().find(|(name, _)| name.eq_ignore_ascii_case(word)) {
+            self.next();
+            return Ok(GoalExpr::Violated(Some(property)));
+        }
+
+        let known: Vec<String> = names().map(|(name, _)| name).collect();
+        match nearest(word, known.iter().map(String::as_str)) {
+            Some(near) => self.fail(say!("goal-property-misspelled", found = self.describe_token(), near)),
+            None => self.fail(say!("goal-no-property", found = self.describe_token(), known = all(known))),
+        }
+    }
+
+    /// Reserves memory for a `once` or `lost` expression: one bit for each combination of values of its free
+    /// variables.
+    fn allocate_memory(
+        &mut self,
+        parts: &[&GoalExpr],
+        column: usize,
+    ) -> Result<MemoryBitRange, GoalParseError> {
+        let used = |variable: &&QuantifiedVariable| parts.iter().any(|part| uses_variable(part, variable));
+        let axes: Vec<QuantifiedVariable> = self.scope.iter().filter(used).cloned().collect();
+        let bits = u64::from(self.facts.bits).saturating_add(count_bindings(&axes));
+        if bits > u64::from(MEMORY_MAX) {
+            let what = say!("goal-remembers-too-much", bits, most = MEMORY_MAX);
+            return Err(GoalParseError { column, what });
+        }
+
+        let recall = MemoryBitRange { first: self.facts.bits, axes };
+        self.facts.bits = bits as u32;
+        self.facts.remembers_servers |= recall.axes.iter().any(|axis| axis.domain == VariableDomain::Servers);
+        Ok(recall)
+    }
+}
+
+/// Whether `variable` occurs in `expr`.
+fn uses_variable(expr: &GoalExpr, variable: &QuantifiedVariable) -> bool {
+    matches!(expr, GoalExpr::Variable(used) if used.slot == variable.slot)
+        || expr.children().into_iter().any(|part| uses_variable(part, variable))
+}

@@ -1,0 +1,89 @@
+//! Turns a state that the user entered into the start of a run, by filling in the omitted fields.
+//!
+//! A run stores its start in shorthand, followed by the typed text if that differs. So a recording keeps its meaning when the
+//! reader of pasted texts changes, and can be played without that reader.
+
+use super::pasted::TYPED;
+use super::{ServerPattern, ServerShorthand, StatePattern, objections, shorthand_parser};
+use crate::raft::{RoleName, Term};
+
+/// Reads the shorthand of a cluster as the start of a run. See [`StatePattern::filled`] for what is left out.
+///
+/// # Errors
+/// A sentence that names the unreadable part and what was expected there.
+pub fn parse(text: &str) -> Result<Vec<ServerShorthand>, String> {
+    let servers =
+        shorthand_parser::read(without_typed(text)).map_err(|why| crate::spelling::shortened(why.into()))?;
+    Ok(initial_states(&servers))
+}
+
+/// Returns the shorthand part of a stored start state, without the user's original text.
+#[must_use]
+pub fn without_typed(text: &str) -> &str {
+    text.split_once(TYPED).map_or(text, |(shorthand, _)| shorthand)
+}
+
+fn initial_states(servers: &[ServerPattern]) -> Vec<ServerShorthand> {
+    servers.iter().map(ServerPattern::filled).collect()
+}
+
+fn write(states: &[ServerShorthand]) -> String {
+    states.iter().map(ServerShorthand::to_string).collect::<Vec<_>>().join(" / ")
+}
+
+/// Fills in omitted terms, if that is needed and enough to make the state pass the reachability checks:
+/// figures of logs seldom give terms. Otherwise returns `text` unchanged.
+#[must_use]
+pub fn with_terms(text: &str) -> String {
+    shorthand_parser::read(text)
+        .ok()
+        .and_then(|servers| choose_terms(&servers))
+        .map_or(text.into(), |states| write(&states))
+}
+
+/// The stored form of a typed state. [`parse`] reads the same servers from it as [`StatePattern::parse`].
+#[must_use]
+pub fn start_text(text: &str) -> String {
+    let pattern = StatePattern::parse(text).ok().filter(|_| !text.contains(TYPED));
+    pattern.map_or(text.into(), |pattern| starting_in(text, &initial_states(&pattern.servers)))
+}
+
+/// Like [`start_text`], with the terms of [`with_terms`]. The original text is kept, with its names and
+/// omissions.
+#[must_use]
+pub fn start_text_with_terms(text: &str) -> String {
+    let states = StatePattern::parse(text).ok().and_then(|pattern| choose_terms(&pattern.servers));
+    states.map_or_else(|| start_text(text), |states| starting_in(text, &states))
+}
+
+fn starting_in(text: &str, states: &[ServerShorthand]) -> String {
+    if parse(text).is_ok_and(|read| read == states) {
+        return text.into();
+    }
+    format!("{}{TYPED}{}", write(states), text.split_once(TYPED).map_or(text, |(_, typed)| typed))
+}
+
+fn choose_terms(servers: &[ServerPattern]) -> Option<Vec<ServerShorthand>> {
+    let mut states = initial_states(servers);
+    let last =
+        |state: &ServerShorthand| (state.entries.last().copied().unwrap_or_default(), state.entries.len());
+    let leader = states.iter().position(|state| state.role == Some(RoleName::Leader));
+    let leader = leader.filter(|_| !objections(&states).is_empty())?;
+
+    // Give the leader a new term. A server with a more up-to-date log did not vote for it, and may not know
+    // of that term.
+    let newest = states.iter().map(|state| state.term).max().unwrap_or_default();
+    if servers[leader].term.is_none() {
+        states[leader].term = newest.next();
+    }
+
+    let (term, own) = (states[leader].term, last(&states[leader]));
+    let before = Term(term.0.saturating_sub(1));
+    for (n, state) in states.iter_mut().enumerate() {
+        if n != leader && servers[n].term.is_none() {
+            state.term = if last(state) > own { before } else { term }.max(state.term);
+        }
+    }
+
+    objections(&states).is_empty().then_some(states)
+}

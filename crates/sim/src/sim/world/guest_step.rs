@@ -1,0 +1,168 @@
+//! Runs a guest's step, and copies the result into its node. The result may come from a file, so it is
+//! validated first.
+
+use super::guest::{GuestCall, GuestDriver, GuestStepResult};
+use super::{EventDraft, World, WorldObserver};
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{
+    Effect, FollowerProgress, Index, Input, LeaderState, Log, LogSuffix, Payload, ReplicationMode, Role,
+    RoleName, ServerId, ServerSet,
+};
+use crate::sim::event::StepSource;
+use std::sync::Arc;
+
+impl World {
+    /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
+    #[doc(hidden)]
+    pub fn attach_guests(&mut self, seats: ServerSet, guests: Arc<dyn GuestDriver>) {
+        self.guest_ids = seats;
+        self.guests = Some(guests);
+    }
+
+    /// The servers whose code is not ours.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn guest_ids(&self) -> ServerSet {
+        self.guest_ids
+    }
+
+    /// Marks the guests as [black boxes](World::is_black_box).
+    #[doc(hidden)]
+    pub fn mark_black_box(&mut self) {
+        self.is_black_box = true;
+    }
+
+    /// Whether the guests report only their terms, whether they lead, and what they apply. A node's log then holds
+    /// the applied commands, with unknown terms, and the rest of its state means nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_black_box(&self) -> bool {
+        self.is_black_box
+    }
+
+    /// Checks that all servers run our own Raft, so that their next steps can be predicted.
+    ///
+    /// # Errors
+    /// If any server is a guest.
+    #[doc(hidden)]
+    pub fn check_own_code(&self) -> Result<(), LocalizedText> {
+        if self.guest_ids.is_empty() { Ok(()) } else { Err(say!("cannot-without-own-code")) }
+    }
+
+    #[cold]
+    #[inline(never)]
+    pub(super) fn step_guest<W: WorldObserver>(
+        &mut self,
+        id: ServerId,
+        input: &Input,
+        draft: &mut EventDraft,
+        observer: &mut W,
+    ) {
+        let call =
+            GuestCall { world: self, server: id, input, id: draft.id, event: self.current_event.as_ref() };
+        let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
+        if let Some(event) = &mut self.current_event {
+            event.set_source(if self.is_black_box { StepSource::BlackBox } else { StepSource::Guest });
+        }
+
+        let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
+            self.servers[id.slot()].paused = true;
+            return self.reschedule(id.slot());
+        };
+
+        draft.log_from = report.log.as_ref().map(|suffix| suffix.from);
+        self.mirror(id, &report);
+
+        if let Input::Proposed(payloads) = input {
+            self.carry_out(id, proposal_outcome(id, payloads, &report), draft, observer);
+        }
+        for effect in report.effects {
+            if !matches!(effect, Effect::Persist(_)) {
+                self.carry_out(id, effect, draft, observer);
+            }
+        }
+    }
+
+    /// Whether the report names only servers and entries that exist.
+    fn can_carry_out(&self, id: ServerId, report: &GuestStepResult) -> bool {
+        let server = &self.servers[id.slot()];
+        let exists = |id: ServerId| self.server(id).is_some();
+        let end_after = |last: Index, suffix: &Option<LogSuffix>| match suffix {
+            None => Some(last),
+            Some(LogSuffix { from, entries }) => {
+                (Index(1)..=last.next()).contains(from).then(|| Index(from.0 - 1 + entries.len() as u64))
+            }
+        };
+        let Some(last) = end_after(server.node.log().last_index(), &report.log) else { return false };
+
+        let mut saved = server.disk.durable.log.last_index();
+        let is_possible = |effect: &Effect| match effect {
+            Effect::Persist(write) => end_after(saved, &write.log).map(|end| saved = end).is_some(),
+            Effect::Send(message, _) => message.from == id && message.to != id && exists(message.to),
+            Effect::SetTimer(_, range) => 0 < range.min_us && range.min_us <= range.max_us,
+            Effect::Apply(index) => *index <= last,
+            _ => true,
+        };
+
+        server.node.snapshot().is_none()
+            && [report.leader, report.hard.voted_for].into_iter().flatten().all(exists)
+            && report.effects.iter().all(is_possible)
+    }
+
+    fn mirror(&mut self, id: ServerId, report: &GuestStepResult) {
+        let server = &mut self.servers[id.slot()];
+        let mut applied = Index(0);
+        for effect in &report.effects {
+            match effect {
+                Effect::Persist(write) => drop(server.disk.durable.write(write)),
+                Effect::Apply(index) => applied = applied.max(*index),
+                _ => {}
+            }
+        }
+
+        let mut log = server.node.log().clone();
+        if let Some(suffix) = &report.log {
+            log.truncate_after(suffix.from.prev());
+            log.extend(&suffix.entries);
+        }
+
+        let role = role(report, &log);
+        server.node.copy_guest_state(
+            report.hard,
+            role,
+            log,
+            report.commit,
+            applied,
+            &server.disk.durable.log,
+        );
+    }
+}
+
+fn role(report: &GuestStepResult, log: &Log) -> Role {
+    let (granted, refused) = (report.granted, ServerSet::EMPTY);
+    match report.role {
+        RoleName::Follower => Role::Follower { leader: report.leader },
+        RoleName::PreCandidate => Role::PreCandidate { granted, refused },
+        RoleName::Candidate => Role::Candidate { granted, refused, again: 0, transfer: false },
+        RoleName::Leader => {
+            let mut leading = Box::<LeaderState>::default();
+            for (slot, progress) in leading.progress.iter_mut().enumerate() {
+                let (next, matched) = report.progress.get(slot).copied().unwrap_or_default();
+                let matched = matched.min(log.last_index());
+                let next = next.min(log.last_index().next()).max(matched.next());
+                *progress = FollowerProgress { next, matched, mode: ReplicationMode::Replicate, ..*progress };
+            }
+            Role::Leader(leading)
+        }
+    }
+}
+
+/// Infers from a guest's log whether it accepted a proposal. A command that it did not append counts as
+/// refused.
+fn proposal_outcome(id: ServerId, payloads: &[Payload], report: &GuestStepResult) -> Effect {
+    let appended = report.log.as_ref().and_then(|LogSuffix { from, entries }| {
+        let at = entries.iter().rposition(|entry| payloads.contains(&entry.payload))?;
+        Some(Effect::Accepted(Index(from.0 + at as u64), entries[at].term))
+    });
+    appended.unwrap_or(Effect::NotLeader(report.leader.filter(|leader| *leader != id)))
+}

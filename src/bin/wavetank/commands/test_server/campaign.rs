@@ -1,0 +1,110 @@
+//! `wavetank test --seeds`: tests a user's server under random faults, as one shard of a campaign.
+
+use super::TestArgs;
+use crate::arguments::value_parsers::thread_count;
+use crate::campaign::shard::{
+    CampaignFinding, CampaignSettings, CampaignShard, CampaignTotals, FindingCause, shard_seeds,
+};
+use crate::campaign::shard_writer::{ShardWriter, describe_shard, open_shard};
+use crate::exit::{CliError, CliOutcome, CliResult};
+use crate::interrupt;
+use crate::terminal::print_report;
+use std::ops::Range;
+use std::path::Path;
+use std::time::Duration;
+use wavetank::explore::{FaultPlan, HealingMode, for_seeds};
+use wavetank::raft::Rules;
+use wavetank::sim::{Digest, Seed};
+use wavetank::timeline::SEMANTICS;
+use wavetank_guest::StageOutcome;
+
+const SAVE_EVERY: Duration = Duration::from_secs(10);
+
+/// Plays the fault run of a seed, and shrinks its failure if the flag is set.
+type FaultRunFn<'a> = &'a (dyn Fn(u64, bool) -> Result<StageOutcome, String> + Sync);
+
+pub fn run_shard(
+    arguments: &TestArgs,
+    digest: Digest,
+    length_us: u64,
+    storm: FaultRunFn,
+    seeds: &Range<u64>,
+    folder: &Path,
+) -> CliResult {
+    if interrupt::is_requested() {
+        return Err(CliError::Interrupted("stopped before the first storm.".into()));
+    }
+
+    let recipe = CampaignSettings {
+        wavetank: env!("CARGO_PKG_VERSION").into(),
+        semantics: SEMANTICS,
+        digest: digest.to_string(),
+        plan: FaultPlan::Figure2,
+        length_us,
+        ending: HealingMode::Healed,
+        servers: None,
+        off: Rules::ALL_ON,
+        paper: false,
+        guest: true,
+    };
+    let wanted = CampaignShard::new(
+        recipe,
+        Some(seeds.clone()),
+        arguments.shard.unwrap_or((1, 1)),
+        &shard_seeds(seeds, arguments.shard),
+    );
+
+    let (path, shard) = open_shard(folder, wanted)?;
+    let mut writer = ShardWriter::new(path, shard, None);
+    writer.save()?;
+
+    while !writer.shard.is_done() && !interrupt::is_requested() {
+        let left = writer.shard.next_seed()..writer.shard.end.map_or(0, |end| end.0);
+        for_seeds(
+            left,
+            thread_count(arguments.threads),
+            |seed| storm(seed, false),
+            |seed, outcome| {
+                // `merge` can't run the user's server, so the first failure of each check is shrunk here.
+                let is_known = |check: &str| {
+                    writer.shard.sums.finds.iter().any(|find| find.what == FindingCause::Guest(check.into()))
+                };
+                let outcome = outcome.and_then(|outcome| match &outcome.failure {
+                    Some(failure) if !is_known(&failure.verdict.check) => storm(seed, true),
+                    _ => Ok(outcome),
+                });
+                // Ctrl-C kills the server under test, which must not count as its failure.
+                !interrupt::is_requested()
+                    && match outcome {
+                        Ok(outcome) => writer.add_run(to_totals(seed, outcome), SAVE_EVERY),
+                        Err(why) => {
+                            writer.error = Some(CliError::Message(why));
+                            false
+                        }
+                    }
+            },
+        );
+        writer.error.take().map_or(Ok(()), Err)?;
+        writer.save()?;
+    }
+
+    print_report(&describe_shard(&writer.path, &writer.shard))?;
+    Ok(match () {
+        () if interrupt::is_requested() => CliOutcome::Interrupted,
+        () if writer.shard.sums.failed_runs() > 0 => CliOutcome::Negative,
+        () => CliOutcome::Success,
+    })
+}
+
+fn to_totals(seed: u64, outcome: StageOutcome) -> CampaignTotals {
+    let find = outcome.failure.map(|mut failure| CampaignFinding {
+        what: FindingCause::Guest(failure.verdict.check.clone()),
+        runs: 1,
+        seed: Seed(seed),
+        recording: None,
+        run: failure.run.take(),
+        failure: Some(failure),
+    });
+    let counts = [("steps judged".to_owned(), outcome.steps)].into();
+    CampaignTotals { runs: 1, simulated_us: outcome.simulated_us, counts, finds: find.into_iter().collect() }
+}

@@ -1,0 +1,157 @@
+//! `wavetank test --lab`: tests a solution of MIT's Go lab, part by part.
+
+mod build;
+
+use super::{TestArgs, TestStageResult, TestStageStatus, campaign, finish};
+use crate::arguments::value_parsers::thread_count;
+use crate::exit::{CliError, CliResult};
+use crate::formatting::quote_for_shell;
+use crate::interrupt;
+use crate::progress::ProgressLine;
+use build::BuiltSolution;
+use clap::Args;
+use std::path::{Path, PathBuf};
+use wavetank_guest::go_lab::{LabPart, LabTestOutcome, LabTestSuite, STATE_FIELDS};
+use wavetank_guest::{GuestProgram, LaunchConfig};
+
+#[derive(Args)]
+#[command(next_help_heading = "MIT's Go lab")]
+pub struct GoLabArgs {
+    /// Test the solution of the 6.824/6.5840 Raft lab in or under this folder, instead of a program
+    #[arg(long = "lab", id = "lab", value_name = "DIR", conflicts_with_all = ["program", "stage", "strict"])]
+    pub folder: Option<PathBuf>,
+    /// Test only up to this part: A elections, B the log, C persistence, D snapshots
+    #[arg(long, value_name = "A-D", value_parser = read_part, requires = "lab", conflicts_with = "program")]
+    part: Option<LabPart>,
+    /// Play only this storm of --part
+    #[arg(long, value_name = "N", requires = "part", conflicts_with_all = ["seed", "seeds"])]
+    #[arg(value_parser = clap::value_parser!(u64).range(..u64::MAX))]
+    storm: Option<u64>,
+    /// Say where a field of Figure 2 is, as in log=store.entries; can be repeated
+    #[arg(long, value_name = "NAME=PATH", value_parser = read_field, requires = "lab", conflicts_with = "program")]
+    field: Vec<(String, String)>,
+}
+
+/// Parses a part's letter, or the course's name for it, such as 2B or 3B.
+fn read_part(text: &str) -> Result<LabPart, String> {
+    let letter = text.trim_start_matches(['2', '3']).to_uppercase();
+    LabPart::ALL.into_iter().find(|part| format!("{part:?}") == letter).ok_or("use A, B, C or D".into())
+}
+
+fn read_field(text: &str) -> Result<(String, String), String> {
+    let field = text.split_once('=').filter(|(name, path)| STATE_FIELDS.contains(name) && !path.is_empty());
+    let (name, path) =
+        field.ok_or(format!("use NAME=PATH, where NAME is one of {}", STATE_FIELDS.join(", ")))?;
+    Ok((name.into(), path.strip_prefix("rf.").unwrap_or(path).into()))
+}
+
+pub fn test(arguments: &TestArgs, folder: &Path) -> CliResult {
+    let stop = interrupt::enable_graceful_stop_with_children();
+    let mut progress = ProgressLine::new();
+    progress.show(|| "Compiling. The first time takes about half a minute".into());
+    let built = BuiltSolution::build(folder);
+    drop(progress);
+    if interrupt::is_requested() {
+        return Err(CliError::Interrupted("stopped before the first storm.".into()));
+    }
+    let built = built?;
+
+    let launch = LaunchConfig { words: vec![built.program()], limit: arguments.step_limit, stop };
+    let start = || Ok(Box::new(launch.start()?) as Box<dyn GuestProgram>);
+    let fields = arguments.lab.field.iter().cloned().collect();
+    let suite =
+        LabTestSuite::new(&start, fields, thread_count(arguments.threads)).map_err(CliError::Message)?;
+
+    let last = arguments.lab.part.unwrap_or(if suite.has_snapshots() { LabPart::D } else { LabPart::C });
+    if last == LabPart::D && !suite.has_snapshots() {
+        return Err(CliError::Message(format!("part D can't be tested: {NO_SNAPSHOTS}")));
+    }
+
+    let (Some(seeds), Some(shards)) = (&arguments.seeds, &arguments.out_dir) else {
+        return test_parts(arguments, folder, &suite, last);
+    };
+    let digest = suite.digest(last).map_err(CliError::Message)?;
+    let storm = |seed: u64, shrinks| Ok(suite.test(last, seed..seed + 1, shrinks, &mut |_| true)?.outcome);
+    campaign::run_shard(arguments, digest, LabTestSuite::FAULTS_DURATION_US, &storm, seeds, shards)
+}
+
+const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapshot), or ApplyMsg its fields SnapshotValid, \
+                            Snapshot, SnapshotTerm and SnapshotIndex.";
+
+fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: LabPart) -> CliResult {
+    let first = u64::from(arguments.seed) * LabTestSuite::FAULT_RUNS;
+    let storms =
+        arguments.lab.storm.map_or(first..first + LabTestSuite::FAULT_RUNS, |storm| storm..storm + 1);
+    let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
+    let (mut results, mut told): (Vec<TestStageResult>, _) = (Vec::new(), None);
+
+    for part in LabPart::ALL.into_iter().filter(is_wanted) {
+        let is_first_failure = results.iter().all(|done| done.status == TestStageStatus::Passed);
+        let mut result = TestStageResult::new(part as u8, format!("Part {part:?}"));
+        if is_first_failure || arguments.keep_going {
+            let mut progress = ProgressLine::new();
+            let tested = suite.test(part, storms.clone(), true, &mut |done| {
+                progress.show(|| format!("Part {part:?}: {done} of {} storms", storms.end - storms.start));
+                !interrupt::is_requested()
+            });
+            drop(progress);
+            if interrupt::is_requested() {
+                return Err(CliError::Interrupted(format!("stopped in part {part:?}.")));
+            }
+
+            let LabTestOutcome { outcome, storm, judged, obstacle, .. } =
+                tested.map_err(CliError::Message)?;
+            let repeat = write_repeat(arguments, folder, part, storm.unwrap_or_default());
+            result.conclude(outcome, repeat, arguments, is_first_failure);
+            result.lab = Some(StepCheckCoverage { judged_storms: judged, obstacle });
+            if !arguments.json {
+                let head = format!("{} ({})", result.name, part.task());
+                let mut text = result.format_text(&head, "", &results, arguments.keep_going);
+                text.push_str(&explain_obstacle(&result, part, &mut told));
+                arguments.print(&text)?;
+            }
+        }
+        results.push(result);
+    }
+
+    let ending = match arguments.lab.part {
+        None if last < LabPart::D => format!("\nPart D was not tested: {NO_SNAPSHOTS}\n"),
+        None => "\nAll four parts pass. Each --seed gives other storms. Data races are not detected: use `go test -race`.\n".into(),
+        Some(_) => String::new(),
+    };
+    finish(arguments, results, &ending)
+}
+
+/// In how many fault runs every step could be checked against Figure 2, and why not in the others.
+#[derive(serde::Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StepCheckCoverage {
+    judged_storms: u64,
+    obstacle: Option<String>,
+}
+
+/// Explains why a part was tested only as a black box, unless `told` already holds the same reason.
+fn explain_obstacle(result: &TestStageResult, part: LabPart, told: &mut Option<String>) -> String {
+    let Some(StepCheckCoverage { judged_storms, obstacle: Some(why) }) = &result.lab else {
+        return String::new();
+    };
+    if part == LabPart::D || told.replace(why.clone()).as_ref() == Some(why) {
+        return String::new();
+    }
+    let storms = if *judged_storms == 0 { "It is" } else { "In some storms it is" };
+    format!("  {storms} tested only as a black box, because {why}.\n")
+}
+
+fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, storm: u64) -> String {
+    let fields: String = arguments
+        .lab
+        .field
+        .iter()
+        .map(|(name, path)| format!(" --field {}", quote_for_shell(&format!("{name}={path}"))))
+        .collect();
+    let folder = quote_for_shell(&folder.to_string_lossy());
+    format!(
+        "wavetank test --lab {folder} --part {part:?} --storm {storm}{fields}{}",
+        arguments.write_step_limit()
+    )
+}

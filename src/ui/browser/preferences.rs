@@ -1,0 +1,138 @@
+//! The user's preferences, such as the theme and reduced motion, from local storage and media queries.
+
+use super::dom;
+use super::events::listen;
+use super::files::{call_method, get_property};
+use std::cell::Cell;
+use wasm_bindgen::JsValue;
+use web_sys::MediaQueryList;
+use yew::prelude::*;
+
+/// Returns the name of the applied theme. A canvas must repaint when it changes.
+#[must_use]
+pub fn current_theme() -> Option<String> {
+    dom::root()?.get_attribute("data-theme")
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ColourTheme {
+    /// Follows the operating system's setting.
+    System,
+    Dark,
+    Light,
+    /// High contrast.
+    Contrast,
+}
+
+impl ColourTheme {
+    /// The theme's name in `data-theme` and in the storage.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            ColourTheme::System => "system",
+            ColourTheme::Dark => "dark",
+            ColourTheme::Light => "light",
+            ColourTheme::Contrast => "contrast",
+        }
+    }
+
+    /// Returns the next theme, wrapping around.
+    #[must_use]
+    pub fn next(self) -> ColourTheme {
+        match self {
+            ColourTheme::System => ColourTheme::Dark,
+            ColourTheme::Dark => ColourTheme::Light,
+            ColourTheme::Light => ColourTheme::Contrast,
+            ColourTheme::Contrast => ColourTheme::System,
+        }
+    }
+
+    /// Returns the theme with this name, or `System` for an unknown name.
+    #[must_use]
+    pub fn from_name(name: Option<&str>) -> ColourTheme {
+        match name {
+            Some("dark") => ColourTheme::Dark,
+            Some("light") => ColourTheme::Light,
+            Some("contrast") => ColourTheme::Contrast,
+            _ => ColourTheme::System,
+        }
+    }
+
+    /// Applies the theme to the document.
+    pub fn apply(self) {
+        let more = self == ColourTheme::System && matches("(prefers-contrast: more)");
+        let shown = if more { ColourTheme::Contrast } else { self };
+        dom::set_attribute(&gloo_utils::document_element(), "data-theme", shown.name());
+    }
+}
+
+/// Prefixes a storage key, since other sites may share the page's origin.
+pub fn storage_key(name: &str) -> String {
+    format!("wavetank.{name}")
+}
+
+/// Returns the local storage, unless the browser forbids it.
+pub fn storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.local_storage().ok()?
+}
+
+/// Reads a preference. `None` if it is unset or the browser forbids storage.
+#[must_use]
+pub fn read(name: &str) -> Option<String> {
+    storage()?.get_item(&storage_key(name)).ok()?
+}
+
+/// Stores a preference, unless the browser forbids storage.
+pub fn write(name: &str, value: &str) {
+    if let Some(storage) = storage() {
+        let _ = storage.set_item(&storage_key(name), value);
+    }
+}
+
+/// Asks the browser, once, not to delete this page's storage by itself. Some ask the user, so this waits for work worth keeping.
+pub fn persist() {
+    thread_local! {
+        static ASKED: Cell<bool> = const { Cell::new(false) };
+    }
+    if !ASKED.replace(true) {
+        let storage = get_property(&get_property(&js_sys::global(), "navigator"), "storage");
+        let none = JsValue::UNDEFINED;
+        call_method(&storage, "persist", &none, &none);
+    }
+}
+
+thread_local! {
+    /// The browser keeps this up to date. Making a new one in each frame would be slow.
+    static REDUCED_MOTION: Option<MediaQueryList> = media("(prefers-reduced-motion: reduce)");
+}
+
+/// Whether the user prefers less motion.
+#[must_use]
+pub fn reduced_motion() -> bool {
+    REDUCED_MOTION.with(|list| list.as_ref().is_some_and(MediaQueryList::matches))
+}
+
+pub fn has_touch() -> bool {
+    matches("(any-pointer: coarse)")
+}
+
+fn media(query: &str) -> Option<MediaQueryList> {
+    web_sys::window()?.match_media(query).ok()?
+}
+
+fn matches(query: &str) -> bool {
+    media(query).is_some_and(|list| list.matches())
+}
+
+/// Whether a media query matches; re-renders when that changes.
+#[hook]
+pub fn use_media(query: &'static str) -> bool {
+    let state = use_state_eq(|| matches(query));
+    let setter = state.setter();
+    use_effect_with(query, move |&query| {
+        let listener =
+            media(query).map(|list| listen(&list, "change", move |_: &Event| setter.set(matches(query))));
+        move || drop(listener)
+    });
+    *state
+}

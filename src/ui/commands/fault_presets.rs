@@ -1,0 +1,184 @@
+//! Four fault presets, which the page calls "seas". Each sets the network, the disks and recurring faults
+//! during a run.
+//!
+//! The chosen preset is not stored. Choosing one applies ordinary actions, and it counts as active while
+//! choosing it again would change nothing.
+
+use super::{ButtonLocation, CommandEffect, CommandText, DEFAULTS, PageCommand};
+use crate::i18n::say;
+use crate::raft::TimerRange;
+use crate::sim::{Action, LinkOptions, ScheduledFault, SimOptions, World};
+
+/// A combination of network quality, disk speed and recurring faults.
+pub struct FaultPreset {
+    /// The preset's name in the translation catalogue.
+    pub name: &'static str,
+    latency: TimerRange,
+    loss_percent: u32,
+    duplicate_percent: u32,
+    fsync: TimerRange,
+    /// Recurring faults, each with its period and its duration in milliseconds.
+    faults: &'static [(ScheduledFault, u64, u64)],
+}
+
+const fn ms(min: u64, max: u64) -> TimerRange {
+    TimerRange { min_us: min * 1000, max_us: max * 1000 }
+}
+
+/// The default network and disks, without faults.
+const CALM: FaultPreset = FaultPreset {
+    name: "calm",
+    latency: ms(10, 15),
+    loss_percent: 0,
+    duplicate_percent: 0,
+    fsync: TimerRange { min_us: 500, max_us: 1500 },
+    faults: &[],
+};
+
+/// The presets, from mildest to harshest.
+pub const FAULT_PRESETS: [FaultPreset; 4] = [
+    CALM,
+    FaultPreset {
+        name: "swell",
+        latency: ms(5, 60),
+        loss_percent: 3,
+        faults: &[(ScheduledFault::Cut, 2500, 900)],
+        ..CALM
+    },
+    FaultPreset {
+        name: "storm",
+        latency: ms(5, 80),
+        loss_percent: 8,
+        duplicate_percent: 3,
+        faults: &[
+            (ScheduledFault::Crash, 3000, 1500),
+            (ScheduledFault::Partition, 5000, 1500),
+            (ScheduledFault::Pause, 4000, 700),
+        ],
+        ..CALM
+    },
+    FaultPreset {
+        name: "nightmare",
+        latency: ms(5, 120),
+        loss_percent: 15,
+        duplicate_percent: 10,
+        fsync: ms(0, 20),
+        faults: &[
+            (ScheduledFault::CrashLeader, 2000, 2500),
+            (ScheduledFault::Partition, 3500, 1500),
+            (ScheduledFault::Cut, 1000, 800),
+            (ScheduledFault::Pause, 1700, 600),
+            (ScheduledFault::StallDisk, 2300, 400),
+        ],
+    },
+];
+
+impl FaultPreset {
+    /// Returns the preset that matches a world's settings, if any.
+    #[must_use]
+    pub fn of(world: &World) -> Option<&'static FaultPreset> {
+        FAULT_PRESETS.iter().find(|sea| sea.changes(world).is_empty())
+    }
+
+    /// Returns `others` with this preset's network and disks.
+    #[must_use]
+    pub fn options(&self, others: &SimOptions) -> SimOptions {
+        let link = LinkOptions {
+            latency: self.latency,
+            loss_ppm: self.loss_percent * 10_000,
+            duplicate_ppm: self.duplicate_percent * 10_000,
+            ..others.link
+        };
+        SimOptions { link, fsync: self.fsync, ..others.clone() }
+    }
+
+    /// Returns the actions that schedule this preset's faults.
+    pub fn schedules(&self) -> impl Iterator<Item = Action> {
+        self.faults.iter().map(|&(fault, every_ms, for_ms)| Action::Schedule {
+            fault,
+            every_us: every_ms * 1000,
+            for_us: Some(for_ms * 1000),
+        })
+    }
+
+    /// Returns the actions that switch a world to this preset. The user's own schedules stay, unless the
+    /// preset has the same fault.
+    fn changes(&self, world: &World) -> Vec<Action> {
+        let mut actions = Vec::new();
+        let options = self.options(world.options());
+        if options != *world.options() {
+            actions.push(Action::SetOptions { options: options.into() });
+        }
+
+        let running = world.schedules().running();
+        for schedule in running {
+            let is_from_preset = FAULT_PRESETS
+                .iter()
+                .flat_map(FaultPreset::schedules)
+                .any(|action| action == schedule.action());
+            if is_from_preset && self.faults.iter().all(|(fault, ..)| *fault != schedule.fault) {
+                actions.push(Action::Schedule { fault: schedule.fault, every_us: 0, for_us: None });
+            }
+        }
+
+        actions.extend(self.schedules().filter(|action| running.iter().all(|it| it.action() != *action)));
+        actions
+    }
+}
+
+/// Defines the command that chooses the preset at index `AT` of [`FAULT_PRESETS`].
+const fn preset_command<const AT: usize>(name: &'static str) -> PageCommand {
+    PageCommand {
+        name,
+        location: ButtonLocation::FaultPresets,
+        label: CommandText::Fixed(|| say!("act-sea", sea = FAULT_PRESETS[AT].name)),
+        hint: CommandText::Fixed(|| say!("act-sea-hint", sea = FAULT_PRESETS[AT].name)),
+        pressed: Some(|context| context.world(|world| FAULT_PRESETS[AT].changes(world).is_empty())),
+        effect: CommandEffect::Actions(|world, _| FAULT_PRESETS[AT].changes(world)),
+        ..DEFAULTS
+    }
+}
+
+pub const COMMANDS: &[PageCommand] = &[
+    preset_command::<0>("sea-calm"),
+    preset_command::<1>("sea-swell"),
+    preset_command::<2>("sea-storm"),
+    preset_command::<3>("sea-nightmare"),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::Setup;
+    use crate::timeline::Run;
+
+    fn choose(run: &mut Run, sea: &FaultPreset) {
+        for action in sea.changes(run.world()) {
+            assert_eq!(run.act(action).err(), None, "{}", sea.name);
+        }
+        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some(sea.name));
+    }
+
+    #[test]
+    fn a_new_run_is_calm() {
+        let run = Run::new(&Setup::new(5, 1)).unwrap();
+        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some("calm"));
+    }
+
+    #[test]
+    fn a_preset_replaces_any_other_and_leaves_the_rest_alone() {
+        let options = SimOptions { pre_vote: true, workload_every_us: 100_000, ..SimOptions::raftscope() };
+        let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(5, 1) }).unwrap();
+        let own = Action::Schedule { fault: ScheduledFault::Transfer, every_us: 700_000, for_us: None };
+        assert_eq!(run.act(own).err(), None);
+        for first in &FAULT_PRESETS {
+            for second in &FAULT_PRESETS {
+                choose(&mut run, first);
+                choose(&mut run, second);
+                assert_eq!(run.world().schedules().running().len(), second.faults.len() + 1);
+            }
+        }
+        choose(&mut run, &CALM);
+        assert_eq!(*run.world().options(), options);
+    }
+}

@@ -1,0 +1,172 @@
+//! Commands for messages in flight and for network links.
+
+use super::{
+    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandTargetKind, CommandText, DEFAULTS,
+    PageCommand, shortcut,
+};
+use crate::i18n::{TextArgument, say};
+use crate::raft::ServerId;
+use crate::sim::{Action, Endpoint, PacketName, World};
+use crate::ui::state::run_store::{NoticeKind, SelectedItem};
+
+const MESSAGE: PageCommand =
+    PageCommand { target_kind: CommandTargetKind::Message, location: ButtonLocation::Message, ..DEFAULTS };
+const LINK: PageCommand = PageCommand {
+    target_kind: CommandTargetKind::Link,
+    location: ButtonLocation::Link,
+    class: "small",
+    ..DEFAULTS
+};
+
+/// Builds an action for the target message.
+fn on_message(on: CommandTarget, action: impl FnOnce(PacketName) -> Action) -> Vec<Action> {
+    if let CommandTarget::Message(message) = on { vec![action(message)] } else { Vec::new() }
+}
+
+/// Builds an action for the target link.
+fn on_link(on: CommandTarget, action: impl FnOnce(ServerId, ServerId) -> Action) -> Vec<Action> {
+    if let CommandTarget::Link(from, to) = on { vec![action(from, to)] } else { Vec::new() }
+}
+
+fn is_held(context: &CommandContext, on: CommandTarget) -> bool {
+    let CommandTarget::Message(name) = on else { return false };
+    context.world(|world| world.network().packet(name).is_some_and(|packet| packet.held))
+}
+
+fn is_cut(context: &CommandContext, on: CommandTarget) -> bool {
+    let CommandTarget::Link(from, to) = on else { return false };
+    context.world(|world: &World| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)))
+}
+
+/// Returns the name of the target link's sender, for labels.
+fn sender(on: CommandTarget) -> TextArgument {
+    if let CommandTarget::Link(from, _) = on { from.into() } else { "".into() }
+}
+
+/// Returns the name of the target link's receiver, for labels.
+fn receiver(on: CommandTarget) -> TextArgument {
+    if let CommandTarget::Link(_, to) = on { to.into() } else { "".into() }
+}
+
+pub const COMMANDS: &[PageCommand] = &[
+    shortcut("next-message", "M", || say!("act-next-message-key"), |context, _| select_next(context, 1)),
+    shortcut(
+        "previous-message",
+        "N",
+        || say!("act-previous-message-key"),
+        |context, _| select_next(context, -1),
+    ),
+    PageCommand {
+        name: "deliver",
+        is_quick_action: true,
+        key: "V",
+        label: CommandText::Fixed(|| say!("act-deliver")),
+        hint: CommandText::Fixed(|| say!("act-deliver-hint")),
+        key_help: Some(|| say!("act-deliver-key")),
+        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Deliver { message })),
+        ..MESSAGE
+    },
+    PageCommand {
+        name: "drop",
+        is_quick_action: true,
+        key: "D",
+        label: CommandText::Fixed(|| say!("act-drop")),
+        hint: CommandText::Fixed(|| say!("act-drop-hint")),
+        key_help: Some(|| say!("act-drop-key")),
+        class: "danger",
+        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Drop { message })),
+        ..MESSAGE
+    },
+    PageCommand {
+        name: "duplicate",
+        key: "U",
+        label: CommandText::Fixed(|| say!("act-duplicate")),
+        hint: CommandText::Fixed(|| say!("act-duplicate-hint")),
+        key_help: Some(|| say!("act-duplicate-key")),
+        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Duplicate { message })),
+        ..MESSAGE
+    },
+    PageCommand {
+        name: "hold",
+        key: ";",
+        label: CommandText::Fixed(|| say!("act-hold")),
+        hint: CommandText::Fixed(|| say!("act-hold-hint")),
+        key_help: Some(|| say!("act-hold-key")),
+        is_visible: |context, on| !is_held(context, on),
+        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Hold { message })),
+        ..MESSAGE
+    },
+    PageCommand {
+        name: "release",
+        is_quick_action: true,
+        key: ";",
+        label: CommandText::Fixed(|| say!("act-release")),
+        hint: CommandText::Fixed(|| say!("act-release-hint")),
+        is_visible: is_held,
+        effect: CommandEffect::Actions(|_, on| on_message(on, |message| Action::Release { message })),
+        ..MESSAGE
+    },
+    PageCommand {
+        name: "cut-way",
+        console_command: "cut",
+        label: CommandText::Fixed(|| say!("act-cut-way")),
+        hint: CommandText::Computed(|_, on| say!("act-cut-way-hint", from = sender(on), to = receiver(on))),
+        is_visible: |context, on| !is_cut(context, on),
+        effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Cut { from, to })),
+        ..LINK
+    },
+    PageCommand {
+        name: "mend-way",
+        console_command: "mend",
+        label: CommandText::Fixed(|| say!("act-mend-way")),
+        hint: CommandText::Computed(|_, on| say!("act-mend-way-hint", from = sender(on), to = receiver(on))),
+        class: "small is-cut",
+        is_visible: is_cut,
+        effect: CommandEffect::Actions(|_, on| on_link(on, |from, to| Action::Mend { from, to })),
+        ..LINK
+    },
+    PageCommand {
+        name: "send",
+        location: ButtonLocation::Sends,
+        console_command: "send",
+        label: CommandText::Computed(|_, on| say!("act-send", to = receiver(on))),
+        hint: CommandText::Fixed(|| say!("act-send-hint")),
+        effect: CommandEffect::Actions(|_, on| {
+            on_link(on, |from, to| Action::Send { from, to, empty: false })
+        }),
+        ..LINK
+    },
+    PageCommand {
+        name: "send-heartbeat",
+        location: ButtonLocation::Sends,
+        console_command: "send",
+        label: CommandText::Computed(|_, on| say!("act-send-heartbeat", to = receiver(on))),
+        hint: CommandText::Fixed(|| say!("act-send-heartbeat-hint")),
+        effect: CommandEffect::Actions(|_, on| {
+            on_link(on, |from, to| Action::Send { from, to, empty: true })
+        }),
+        ..LINK
+    },
+];
+
+/// Selects the next (`by` = 1) or previous (-1) message in flight, by arrival time.
+fn select_next(context: &CommandContext, by: isize) {
+    let names = context.world(|world| {
+        let names = world.network().packets().map(|packet| (packet.arrives_us, packet.name));
+        crate::collections::by_key(names, |name| *name)
+    });
+    let here = match context.run_store.selected() {
+        Some(SelectedItem::Message(name)) => names.iter().position(|(_, other)| *other == name),
+        _ => None,
+    };
+
+    let count = names.len() as isize;
+    if count == 0 {
+        context.run_store.notify(NoticeKind::Note, say!("act-no-message"));
+        return;
+    }
+
+    let first = if by > 0 { 0 } else { count - 1 };
+    let place = here.map_or(first, |here| (here as isize + by).rem_euclid(count));
+    context.run_store.select(Some(SelectedItem::Message(names[place as usize].1)));
+}

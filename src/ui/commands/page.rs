@@ -1,0 +1,311 @@
+//! Commands for the page itself: dialogs, tabs, themes, and starting, opening and saving runs.
+
+use super::{
+    ButtonLocation, CommandContext, CommandEffect, CommandTarget, CommandText, DEFAULTS, PageCommand,
+    shortcut,
+};
+use crate::explain::{LatestHeadline, headline};
+use crate::i18n::say;
+use crate::questions::latest;
+use crate::sim::{EventId, Setup};
+use crate::timeline::StartState;
+use crate::ui::browser::{files, language};
+use crate::ui::runs::new_run;
+use crate::ui::state::page_state::{DialogKind, PageLayout, PageStateChange, ServerArrangement};
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::state::sidebar_tab::SidebarTab;
+use wasm_bindgen_futures::spawn_local;
+
+const HEADER: PageCommand = PageCommand { location: ButtonLocation::Header, ..DEFAULTS };
+const TOOLBAR: PageCommand = PageCommand { location: ButtonLocation::Toolbar, ..DEFAULTS };
+const FILE: PageCommand = PageCommand { location: ButtonLocation::File, ..DEFAULTS };
+
+/// RaftScope's log replication scenario: only the leader has three entries, and three servers are down.
+const REPLICATION: &str = "S1:L2 222 / S2:F2 / S3:x2 / S4:x2 / S5:x2";
+
+/// The element id of the hidden file input.
+pub const FILES_ID: &str = "open-files";
+
+pub const COMMANDS: &[PageCommand] = &[
+    PageCommand {
+        name: "diagram",
+        location: ButtonLocation::Play,
+        // Three servers' lines, and a message between them.
+        icon: Some(|_| "M2 2h2v16H2zM9 2h2v16H9zM16 2h2v16h-2zM4 4l5 4v2L4 6zM11 10l5 4v2l-5-4z"),
+        key: "W",
+        label: CommandText::Fixed(|| say!("act-diagram")),
+        hint: CommandText::Fixed(|| say!("act-diagram-hint")),
+        key_help: Some(|| say!("act-diagram-key")),
+        pressed: Some(|context| context.page.diagram_open),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Diagram(!context.page.diagram_open))
+        }),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "reset",
+        location: ButtonLocation::Begin,
+        key: "0",
+        label: CommandText::Fixed(|| say!("act-reset")),
+        hint: CommandText::Computed(|context, _| {
+            say!("act-reset-hint", seed = context.world(|world| world.setup().seed.to_string()))
+        }),
+        key_help: Some(|| say!("act-reset-key")),
+        effect: CommandEffect::Callback(|context, _| new_run::restart(context.run_store)),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "new-seed",
+        location: ButtonLocation::Begin,
+        label: CommandText::Fixed(|| say!("act-new-seed")),
+        hint: CommandText::Fixed(|| say!("act-new-seed-hint")),
+        effect: CommandEffect::Callback(|context, _| new_run::restart_with_new_seed(context.run_store)),
+        ..DEFAULTS
+    },
+    shortcut(
+        "replication-scenario",
+        "L",
+        || say!("act-replication-scenario-key"),
+        |context, _| {
+            let run_store = context.page.enter_explore();
+            if new_run::start_run(&run_store, &Setup::new(5, 1), StartState::State(REPLICATION.into())) {
+                run_store.pause();
+            }
+        },
+    ),
+    shortcut(
+        "console",
+        "/",
+        || say!("act-console-key"),
+        |context, _| context.page.dispatch(PageStateChange::Console),
+    ),
+    PageCommand {
+        name: "show-examples",
+        label: CommandText::Fixed(|| say!("page-tab", name = "examples")),
+        hint: CommandText::Fixed(|| say!("act-show-examples-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Tab(SidebarTab::Examples))
+        }),
+        ..HEADER
+    },
+    PageCommand {
+        name: "show-rules",
+        label: CommandText::Fixed(|| say!("page-tab", name = "rules")),
+        hint: CommandText::Fixed(|| say!("act-show-rules-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Tab(SidebarTab::Rules))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "show-search",
+        label: CommandText::Fixed(|| say!("page-tab", name = "search")),
+        hint: CommandText::Fixed(|| say!("act-show-search-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Tab(SidebarTab::Search))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "palette",
+        key: "Ctrl K",
+        label: CommandText::Fixed(|| say!("act-palette")),
+        hint: CommandText::Fixed(|| say!("act-palette-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Palette))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "why",
+        key: "Q",
+        key_help: Some(|| say!("act-why-key")),
+        disabled_if: |context, _| {
+            let has_news = context
+                .run_store
+                .with_run(|run| matches!(headline(run, EventId(0)), LatestHeadline::Found(_)));
+            (!has_news).then(|| say!("act-nothing-happened"))
+        },
+        effect: CommandEffect::Callback(|context, _| {
+            context.run_store.select(context.run_store.with_run(latest).map(SelectedItem::Question));
+        }),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "setup",
+        key: "S",
+        label: CommandText::Fixed(|| say!("act-setup")),
+        hint: CommandText::Fixed(|| say!("act-setup-hint")),
+        key_help: Some(|| say!("act-setup-key")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Setup))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "runs",
+        label: CommandText::Fixed(|| say!("act-runs")),
+        hint: CommandText::Fixed(|| say!("act-runs-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Runs))
+        }),
+        ..FILE
+    },
+    PageCommand {
+        name: "open",
+        label: CommandText::Fixed(|| say!("act-open")),
+        hint: CommandText::Fixed(|| say!("act-open-hint")),
+        effect: CommandEffect::Callback(|_, _| files::open_picker(FILES_ID)),
+        ..FILE
+    },
+    PageCommand {
+        name: "save",
+        label: CommandText::Fixed(|| say!("act-save")),
+        hint: CommandText::Fixed(|| say!("act-save-hint")),
+        effect: CommandEffect::Callback(|context, _| new_run::download(context.run_store)),
+        ..FILE
+    },
+    PageCommand {
+        name: "share",
+        key: "Y",
+        label: CommandText::Fixed(|| say!("act-share")),
+        hint: CommandText::Fixed(|| say!("act-share-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Share))
+        }),
+        ..HEADER
+    },
+    PageCommand {
+        name: "tools",
+        label: CommandText::Fixed(|| say!("act-tools")),
+        hint: CommandText::Computed(|context, _| {
+            if context.page.screen.is_lesson() { say!("learn-tools-hint") } else { say!("act-tools-hint") }
+        }),
+        pressed: Some(|context| context.page.tools),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Tools(!context.page.tools))
+        }),
+        ..HEADER
+    },
+    PageCommand {
+        name: "ring",
+        label: CommandText::Fixed(|| say!("act-ring")),
+        hint: CommandText::Fixed(|| say!("act-ring-hint")),
+        pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Ring)),
+        effect: CommandEffect::Callback(|context, _| arrange(context, ServerArrangement::Ring)),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "rows",
+        label: CommandText::Fixed(|| say!("act-rows")),
+        hint: CommandText::Fixed(|| say!("act-rows-hint")),
+        pressed: Some(|context| context.page.arrangement == Some(ServerArrangement::Rows)),
+        effect: CommandEffect::Callback(|context, _| arrange(context, ServerArrangement::Rows)),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "export",
+        key: "O",
+        label: CommandText::Fixed(|| say!("act-export")),
+        hint: CommandText::Fixed(|| say!("act-export-hint")),
+        key_help: Some(|| say!("act-export-key")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Export))
+        }),
+        ..FILE
+    },
+    PageCommand {
+        name: "theme",
+        label: CommandText::Computed(|context, _| say!("act-theme", theme = context.page.theme.name())),
+        hint: CommandText::Computed(|context, _| {
+            say!("act-theme-hint", next = context.page.theme.next().name())
+        }),
+        aria_label: Some(|context| say!("act-theme-spoken", theme = context.page.theme.name())),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Theme(context.page.theme.next()))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "language",
+        // Label the button in the target language, since its user may not read the current one.
+        label: CommandText::Computed(|context, _| {
+            say!("act-language", name = context.page.language.next().name)
+        }),
+        hint: CommandText::Computed(|context, _| {
+            say!("act-language-hint", next = context.page.language.next().code)
+        }),
+        effect: CommandEffect::Callback(switch_language),
+        ..HEADER
+    },
+    PageCommand {
+        name: "keys",
+        key: "?",
+        label: CommandText::Fixed(|| say!("act-keys")),
+        hint: CommandText::Fixed(|| say!("act-keys-hint")),
+        key_help: Some(|| say!("act-keys-key")),
+        aria_label: Some(|_| say!("act-keys-spoken")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Keys))
+        }),
+        ..TOOLBAR
+    },
+    PageCommand {
+        name: "present",
+        key: "I",
+        label: CommandText::Computed(|context, _| {
+            say!("act-present", on = context.page.layout == PageLayout::Present)
+        }),
+        hint: CommandText::Computed(|context, _| {
+            say!("act-present-hint", on = context.page.layout == PageLayout::Present)
+        }),
+        key_help: Some(|| say!("act-present-key")),
+        is_visible: |context, _| context.page.layout != PageLayout::Embed,
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Present(context.page.layout == PageLayout::Workbench));
+        }),
+        ..FILE
+    },
+    PageCommand {
+        name: "glossary",
+        key: "J",
+        label: CommandText::Fixed(|| say!("term-glossary")),
+        hint: CommandText::Fixed(|| say!("term-glossary-hint")),
+        effect: CommandEffect::Callback(|context, _| {
+            context.page.dispatch(PageStateChange::Open(DialogKind::Glossary))
+        }),
+        ..DEFAULTS
+    },
+    shortcut(
+        "close",
+        "Esc",
+        || say!("act-close-key"),
+        |context, _| {
+            if context.page.layout == PageLayout::Present {
+                context.page.dispatch(PageStateChange::Present(false));
+            } else if context.page.partition.is_some() {
+                context.page.dispatch(PageStateChange::Partition(false));
+            } else {
+                context.run_store.select(None);
+            }
+        },
+    ),
+];
+
+/// Chooses an arrangement. Choosing it again leaves the choice to the page.
+fn arrange(context: &CommandContext, arrangement: ServerArrangement) {
+    context.page.dispatch(PageStateChange::Arrange(
+        Some(arrangement).filter(|it| context.page.arrangement != Some(*it)),
+    ));
+}
+
+/// Switches to the next language once its catalogue has loaded, or shows an error.
+fn switch_language(context: &CommandContext, _: CommandTarget) {
+    let page = context.page.clone();
+    spawn_local(async move {
+        match language::switch_to(page.language.next()).await {
+            Ok(()) => page.dispatch(PageStateChange::Language),
+            Err(why) => page.warn(why),
+        }
+    });
+}

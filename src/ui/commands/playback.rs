@@ -1,0 +1,114 @@
+//! Commands that control playback: play, pause, step, undo and speed.
+
+use super::{ButtonLocation, CommandEffect, CommandText, DEFAULTS, PageCommand, shortcut};
+use crate::i18n::say;
+use crate::timeline::{JumpTarget, Timeline};
+use crate::ui::state::page_state::PageLayout;
+
+/// The factor by which a shortcut changes the speed.
+const SPEED_FACTOR: f64 = 1.3;
+
+pub const COMMANDS: &[PageCommand] = &[
+    PageCommand {
+        name: "play",
+        location: ButtonLocation::Play,
+        key: "Space",
+        label: CommandText::Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
+        hint: CommandText::Computed(|context, _| say!("act-play", playing = context.run_store.is_playing())),
+        key_help: Some(|| say!("act-play-key")),
+        class: "primary play",
+        disabled_if: |context, _| {
+            let ended = context.run_store.with_timeline(Timeline::is_at_end);
+            (ended && context.run_store.is_manual() && !context.run_store.is_playing())
+                .then(|| say!("act-play-manual"))
+        },
+        icon: Some(|context| {
+            if context.run_store.is_playing() { "M5 3h4v14H5zM11 3h4v14h-4z" } else { "M5 2.5 17 10 5 17.5z" }
+        }),
+        effect: CommandEffect::Callback(|context, _| {
+            if context.run_store.is_playing() { context.run_store.pause() } else { context.run_store.play() }
+        }),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "step",
+        location: ButtonLocation::Play,
+        key: ".",
+        label: CommandText::Fixed(|| say!("act-step")),
+        hint: CommandText::Fixed(|| say!("act-step-hint")),
+        icon: Some(|_| "M4 3l9 7-9 7zM14 3h3v14h-3z"),
+        effect: CommandEffect::Callback(|context, _| context.run_store.step_event()),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "undo-move",
+        location: ButtonLocation::Play,
+        label: CommandText::Fixed(|| say!("learn-undo")),
+        hint: CommandText::Fixed(|| say!("act-undo-key")),
+        icon: Some(|_| "M8 2 1 7.5 8 13V9h4a3.5 3.5 0 0 1 0 7H9v3h3a6.5 6.5 0 0 0 0-13H8z"),
+        is_visible: |context, _| context.run_store.is_manual() && !context.run_store.has_guests(),
+        effect: CommandEffect::Callback(|context, _| context.run_store.undo_action()),
+        ..DEFAULTS
+    },
+    shortcut(
+        "back",
+        ",",
+        || say!("act-back-key"),
+        |context, _| context.run_store.go_to(JumpTarget::Event, false),
+    ),
+    PageCommand {
+        name: "previous-step",
+        // Presentation remotes send PageUp and PageDown.
+        key: "PageUp",
+        label: CommandText::Fixed(|| say!("act-previous-step")),
+        hint: CommandText::Fixed(|| say!("act-previous-step-hint")),
+        is_visible: |context, _| context.page.layout != PageLayout::Workbench,
+        effect: CommandEffect::Callback(|context, _| match context.run_store.walkthrough() {
+            Some(_) => context.run_store.previous_step(),
+            None => context.run_store.go_to(JumpTarget::Event, false),
+        }),
+        ..DEFAULTS
+    },
+    PageCommand {
+        name: "next-step",
+        key: "PageDown",
+        label: CommandText::Fixed(|| say!("act-next-step")),
+        hint: CommandText::Fixed(|| say!("act-next-step-hint")),
+        is_visible: |context, _| context.page.layout != PageLayout::Workbench,
+        disabled_if: |context, _| {
+            let is_last = context
+                .run_store
+                .walkthrough()
+                .is_some_and(|view| view.done > 0 && view.done == view.steps.len());
+            is_last.then(|| say!("act-no-next-step"))
+        },
+        effect: CommandEffect::Callback(|context, _| match context.run_store.walkthrough() {
+            Some(_) => context.run_store.next_step(),
+            None => context.run_store.step_event(),
+        }),
+        ..DEFAULTS
+    },
+    shortcut("undo", "Ctrl Z", || say!("act-undo-key"), |context, _| context.run_store.undo_action()),
+    PageCommand {
+        name: "fork",
+        key: "F",
+        key_help: Some(|| say!("act-fork-key")),
+        disabled_if: |context, _| {
+            context.run_store.with_timeline(Timeline::is_at_end).then(|| say!("act-fork-at-end"))
+        },
+        effect: CommandEffect::Callback(|context, _| context.run_store.fork()),
+        ..DEFAULTS
+    },
+    shortcut(
+        "slower",
+        "[",
+        || say!("act-slower-key"),
+        |context, _| context.run_store.set_speed(context.run_store.speed() / SPEED_FACTOR),
+    ),
+    shortcut(
+        "faster",
+        "]",
+        || say!("act-faster-key"),
+        |context, _| context.run_store.set_speed(context.run_store.speed() * SPEED_FACTOR),
+    ),
+];

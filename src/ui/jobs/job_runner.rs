@@ -1,0 +1,401 @@
+//! The jobs that the web worker can run, and the code for two of them: searching and shrinking.
+
+use super::fuzz::{self, FuzzRequest};
+use super::job_update::{JobUpdate, SearchJobProgress, SearchJobResult, ShrinkJobProgress};
+use super::linearizability::check_history;
+use super::log_import::import_logs;
+use super::run_export::{self, ExportRequest};
+use super::{experiment_trials, teaching};
+use crate::check::Property;
+use crate::check::goal::Goal;
+use crate::explore::{
+    self, BoundKind, FuzzTarget, Granularity, ModelState, SearchBounds, SearchConfig, SearchStep, StopReason,
+};
+use crate::export::ExportFormat;
+use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::raft::Rules;
+use crate::sim::notation::{self, ServerShorthand, StatePattern};
+use crate::timeline::{Caption, Recording, Run};
+use crate::ui::labels::sentence;
+use serde::{Deserialize, Serialize};
+use web_sys::File;
+
+/// The step limit of a search that the user has not configured.
+const DEFAULT_STEPS: u32 = 60;
+/// The memory limit of a search that the user has not configured.
+const DEFAULT_MEMORY_MB: u32 = 500;
+
+/// A request to the web worker.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum WorkerJob {
+    /// Searches the state space for a run that reaches a goal.
+    Search(SearchRequest),
+    /// Shrinks a recording to a smaller one that violates the same property.
+    Shrink(Recording, Property),
+    /// Continues a run under random faults, looking for a violation.
+    Hunt(FuzzRequest),
+    /// Exports a run as a file.
+    Export(ExportRequest),
+    /// Checks whether a client history is linearizable, optionally with an initial value for every key.
+    Judge(String, Option<String>),
+    /// Imports other systems' logs from the attached files, optionally with a goal to look for.
+    Open(Option<String>),
+    /// Checks the text of a lesson for errors.
+    Lesson(String),
+    /// Builds the answer sheet of exam questions about a typed state.
+    Sheet(String),
+    /// Grades the attached files against a lesson: its name, its text, and its URL if known.
+    Grade(String, String, Option<String>),
+    /// Extracts the students' server code from the attached files.
+    Servers,
+    /// Some trials of an experiment: its text, the index of a setting, and the first trial.
+    Measure(String, usize, u32),
+}
+
+impl WorkerJob {
+    /// Whether the result is machine-readable, and so in English whatever the page's language.
+    #[must_use]
+    pub fn is_for_programs(&self) -> bool {
+        matches!(self, WorkerJob::Export(ExportRequest { form, .. }) if !matches!(form, ExportFormat::Words(_) | ExportFormat::Sequence { .. }))
+    }
+}
+
+/// The goal and the bounds of a search job.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SearchRequest {
+    /// The goal, as it was typed.
+    pub goal: String,
+    /// The recording from whose end to search. `None` starts with new servers.
+    pub from: Option<Recording>,
+    /// How many servers there are.
+    pub servers: u8,
+    /// The rules that are off, if the search starts with new servers.
+    pub rules_off: Rules,
+    /// Whether every message is a step of its own.
+    pub messages: bool,
+    /// How many terms the search may add to the highest one at the start.
+    pub terms: u64,
+    /// How many entries the search may add to the longest log at the start.
+    pub entries: u64,
+    /// The maximum number of restarts.
+    pub restarts: u8,
+    /// The maximum number of messages delayed at the same time.
+    pub held: u8,
+    /// The maximum number of steps in a run.
+    pub steps: u32,
+    /// The memory limit, in megabytes.
+    pub memory_mb: u32,
+    /// The target state in shorthand, if the goal is to reach one.
+    pub state: Option<String>,
+}
+
+impl SearchRequest {
+    /// Requests the fewest moves from the end of a recording to a goal, within the bounds of a challenge.
+    #[must_use]
+    pub fn fewest_moves(from: Recording, goal: String) -> SearchRequest {
+        let bounds = SearchBounds::of(Granularity::Gesture);
+        SearchRequest {
+            goal,
+            servers: from.setup.servers,
+            rules_off: from.setup.rules_off,
+            from: Some(from),
+            messages: false,
+            terms: bounds.term_max,
+            entries: bounds.log_max,
+            restarts: bounds.restarts_max,
+            held: bounds.messages_max,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
+            state: None,
+        }
+    }
+
+    /// Requests a run to a state typed in shorthand. An error is a message for the user.
+    pub fn state(text: &str) -> Result<SearchRequest, String> {
+        SearchRequest::for_complete_state(&notation::parse(text)?, text)
+    }
+
+    /// Requests a run to `states`, the fully specified form of the typed `text`.
+    fn for_complete_state(states: &[ServerShorthand], text: &str) -> Result<SearchRequest, String> {
+        let goal = explore::goal_of(states)?.to_string();
+        let (terms, entries) = explore::extent(states);
+        Ok(SearchRequest {
+            goal,
+            from: None,
+            servers: states.len() as u8,
+            rules_off: Rules::ALL_ON,
+            messages: false,
+            terms,
+            entries,
+            restarts: 2,
+            held: 1,
+            steps: DEFAULT_STEPS,
+            memory_mb: DEFAULT_MEMORY_MB,
+            state: Some(text.to_owned()),
+        })
+    }
+}
+
+/// Runs a job in the worker. `report` gets each progress update, and then the result.
+pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
+    let result = match job {
+        WorkerJob::Search(request) => search(&request, report),
+        WorkerJob::Shrink(recording, property) => shrink(&recording, property, report),
+        WorkerJob::Hunt(request) => fuzz::run_fuzzer(&request, report),
+        WorkerJob::Export(order) => run_export::write(&order, report),
+        WorkerJob::Judge(text, initial) => check_history(&text, initial.as_deref(), report),
+        WorkerJob::Open(goal) => import_logs(files, goal.as_deref(), report),
+        WorkerJob::Sheet(state) => teaching::sheet(&state),
+        WorkerJob::Servers => teaching::servers(files),
+        WorkerJob::Grade(name, lesson, address) => {
+            teaching::grade(&name, &lesson, address.as_deref(), files, report)
+        }
+        WorkerJob::Lesson(text) => Ok(teaching::check(&text)),
+        WorkerJob::Measure(text, setting, first) => experiment_trials::run_trials(&text, setting, first),
+    };
+    report(result.unwrap_or_else(JobUpdate::Failed));
+}
+
+/// Returns the run from which a search starts, brought to rest because the search makes every step itself.
+fn starting_run(request: &SearchRequest) -> Result<Run, String> {
+    let Some(recording) = &request.from else {
+        return explore::new_manual_run(request.servers, request.rules_off)
+            .map_err(|error| error.to_string());
+    };
+    let run = Run::replay(recording).map_err(|error| error.to_string())?;
+    explore::bring_to_rest(&run).map_err(sentence)
+}
+
+fn goal_error(why: impl Into<TextArgument>) -> String {
+    say!("run-goal", why = why.into()).into()
+}
+
+/// Runs a search job. For a typed state, first tries to refute it or to construct a run without searching.
+fn search(request: &SearchRequest, report: &dyn Fn(JobUpdate)) -> Result<JobUpdate, String> {
+    let Some(text) = &request.state else { return search_for(request, &[], None, report) };
+
+    let pattern = StatePattern::parse(text)?;
+    let explore::ReachabilityAnswer { state, steps, objections, choices, .. } =
+        explore::check_reachability(&pattern);
+    let choices: Vec<String> = choices.into_iter().map(String::from).collect();
+
+    let update = match objections.first() {
+        Some(why) => JobUpdate::NotFound(format!(
+            "{} {}",
+            say!("panel-state-reasons"),
+            pattern.describe_objection(why)
+        )),
+        None => search_for(
+            &SearchRequest { from: request.from.clone(), ..SearchRequest::for_complete_state(&state, text)? },
+            &state,
+            steps,
+            report,
+        )?,
+    };
+
+    Ok(match update {
+        JobUpdate::Found(found) => JobUpdate::Found(Box::new(SearchJobResult { choices, ..*found })),
+        JobUpdate::NotFound(why) => JobUpdate::NotFound([vec![why], choices].concat().join(" ")),
+        other => other,
+    })
+}
+
+/// Searches for the goal unless its steps are `known`, and replays the steps into a captioned recording.
+fn search_for(
+    request: &SearchRequest,
+    state: &[ServerShorthand],
+    known: Option<Vec<SearchStep>>,
+    report: &dyn Fn(JobUpdate),
+) -> Result<JobUpdate, String> {
+    let goal = request.goal.parse::<Goal>().map_err(|why| goal_error(why.to_string()))?;
+    goal.fits_search().map_err(goal_error)?;
+    let run = starting_run(request)?;
+    let granularity = if request.messages { Granularity::Message } else { Granularity::Gesture };
+    let search = configure_search(request, &run, granularity, goal);
+
+    let (steps, states) = match known {
+        Some(steps) => (steps, None),
+        None => {
+            let found = explore::search(&search, |progress| {
+                report(progress_update(progress));
+                true
+            });
+            report(progress_update(&found.progress));
+
+            let Some(steps) = found.run.clone() else {
+                return Ok(JobUpdate::NotFound(explain_not_found(&search, &found)));
+            };
+            (steps, Some(found.progress.states))
+        }
+    };
+
+    let from = run.world().events();
+    let mut marks = Vec::new();
+    let run = explore::replay_to_state(run, state, granularity, &steps, |run, step| {
+        marks.push(Caption { until: run.world().events(), text: format!("{step}{}", say!("full-stop")) });
+    })
+    .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
+    Ok(JobUpdate::Found(Box::new(SearchJobResult {
+        recording: run.recording(),
+        marks,
+        from,
+        states,
+        choices: Vec::new(),
+    })))
+}
+
+/// Builds the search from a run's state. The request's limits on terms and entries are relative to that state.
+fn configure_search(
+    request: &SearchRequest,
+    run: &Run,
+    granularity: Granularity,
+    goal: Goal,
+) -> SearchConfig {
+    let from = ModelState::of(run.world(), run.checker());
+    let highest_term = from.servers.iter().map(|server| server.node.term().0).max().unwrap_or(0);
+    let longest_log = from.servers.iter().map(|server| server.node.log().last_index().0).max().unwrap_or(0);
+    let bounds = SearchBounds {
+        term_max: highest_term + request.terms,
+        log_max: longest_log + request.entries,
+        restarts_max: request.restarts,
+        messages_max: request.held,
+        ..SearchBounds::of(granularity)
+    };
+
+    SearchConfig {
+        from,
+        rules: run.world().rules(),
+        bounds,
+        steps_max: request.steps,
+        bytes_max: u64::from(request.memory_mb) << 20,
+        ..SearchConfig::new(request.servers, granularity, goal)
+    }
+}
+
+fn progress_update(progress: &explore::SearchProgress) -> JobUpdate {
+    JobUpdate::Progress(SearchJobProgress { states: progress.states, depth: progress.depth })
+}
+
+/// The maximum number of replays while shrinking.
+const REPLAYS_MAX: u32 = 20_000;
+/// While shrinking finds nothing smaller, progress is reported once in this many replays.
+const REPORT_EVERY_REPLAYS: u32 = 16;
+
+fn shrink(
+    recording: &Recording,
+    property: Property,
+    report: &dyn Fn(JobUpdate),
+) -> Result<JobUpdate, String> {
+    let mut reported_actions = usize::MAX;
+    let shrunk = explore::shrink(recording, &FuzzTarget::Property(property), REPLAYS_MAX, |best, replays| {
+        let actions = best.actions.len();
+        // Report sparingly, since the page renders every update.
+        if actions != reported_actions || replays.is_multiple_of(REPORT_EVERY_REPLAYS) {
+            reported_actions = actions;
+            report(JobUpdate::Shrinking(ShrinkJobProgress { actions, replays }));
+        }
+        true
+    });
+
+    let explore::ShrinkResult { recording, replays, .. } = shrunk.map_err(|error| error.to_string())?;
+    let shrunk = ShrinkJobProgress { actions: recording.actions.len(), replays };
+    Ok(JobUpdate::Shrunk(Box::new(recording), shrunk))
+}
+
+/// Explains why a search found no run, and which bounds to change.
+fn explain_not_found(search: &SearchConfig, found: &explore::SearchResult) -> String {
+    let states = found.progress.states;
+    let steps = found.progress.depth;
+    let bounds: Vec<LocalizedText> =
+        explore::suggest_bounds(search, found).into_iter().map(|(bound, _)| bound_label(bound)).collect();
+
+    match (found.ended, bounds.is_empty()) {
+        (StopReason::Found | StopReason::Exhausted, true) => say!("run-search-no", states),
+        (StopReason::Found | StopReason::Exhausted, false) => {
+            say!("run-search-no-within", states, bounds = all(bounds))
+        }
+        // The page cancels a search by ending its worker, so it never reads this for a cancelled one.
+        (StopReason::Steps | StopReason::Cancelled, _) => say!("run-search-steps", steps, states),
+        (StopReason::States | StopReason::Memory, true) => say!("run-search-memory", steps, states),
+        (StopReason::States | StopReason::Memory, false) => {
+            say!("run-search-memory-or", steps, states, bounds = all(bounds))
+        }
+    }
+    .into()
+}
+
+/// Returns a bound's label in the search form.
+fn bound_label(bound: BoundKind) -> LocalizedText {
+    let bound = match bound {
+        BoundKind::Terms => "terms",
+        BoundKind::Logs => "entries",
+        BoundKind::Restarts => "restarts",
+        BoundKind::Messages => "messages",
+    };
+    say!("run-search-bound", bound)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explore::BoundSet;
+
+    /// A search for something that never happens, with no memory to do it in.
+    fn without_memory() -> SearchRequest {
+        let from = explore::new_manual_run(3, Rules::ALL_ON).unwrap().recording();
+        SearchRequest { memory_mb: 0, ..SearchRequest::fewest_moves(from, "leaders = 3".into()) }
+    }
+
+    fn why_not(request: &SearchRequest) -> String {
+        match search(request, &drop) {
+            Ok(JobUpdate::NotFound(why)) | Err(why) => why,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_search_that_runs_out_of_memory_names_the_limits_that_can_be_lowered() {
+        let least = SearchRequest { terms: 1, entries: 1, restarts: 0, held: 0, ..without_memory() };
+        let why = why_not(&least);
+        assert!(why.contains("Memory ran out after") && why.ends_with(": allow more memory."), "{why}");
+        let why = why_not(&SearchRequest { restarts: 1, ..least });
+        assert!(
+            why.ends_with(&format!("or lower the limits for {}.", bound_label(BoundKind::Restarts))),
+            "{why}"
+        );
+    }
+
+    #[test]
+    fn a_search_that_no_limit_stopped_says_so() {
+        let search = SearchConfig::new(3, Granularity::Gesture, "leaders = 3".parse().unwrap());
+        let progress = explore::SearchProgress { states: 12, ..Default::default() };
+        let found = explore::SearchResult {
+            run: None,
+            ended: StopReason::Exhausted,
+            progress,
+            met: BoundSet::default(),
+        };
+        let why = explain_not_found(&search, &found);
+        assert!(why.ends_with("(12 states), and no limit stopped the search."), "{why}");
+    }
+
+    #[test]
+    fn a_goal_that_cannot_be_read_is_refused() {
+        let why = why_not(&SearchRequest { goal: "leaders =".into(), ..without_memory() });
+        assert!(why.starts_with("The goal cannot be used (column 10"), "{why}");
+    }
+
+    #[test]
+    fn steps_that_do_not_fit_their_start_are_reported_as_a_bug() {
+        // A constructed run assumes that all servers are up.
+        let mut run = explore::new_manual_run(3, Rules::ALL_ON).unwrap();
+        for server in crate::raft::ServerId::first(3) {
+            run.act(crate::sim::Action::Crash { server }).unwrap();
+        }
+        let request = SearchRequest::state("S1:L1 / S2:F1 / S3:F1").unwrap();
+        let why = why_not(&SearchRequest { from: Some(run.recording()), ..request });
+        assert!(why.starts_with("A run was found, but it cannot be replayed: "), "{why}");
+    }
+}

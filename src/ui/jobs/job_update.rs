@@ -1,0 +1,179 @@
+//! The messages that the web worker sends to the page: progress and results.
+
+use crate::check::Property;
+use crate::grading::FileMark;
+use crate::grading::submitted_servers::ServerSubmission;
+use crate::import::ClusterLogView;
+use crate::timeline::{Caption, Recording};
+use serde::{Deserialize, Serialize};
+
+/// A progress report or the result of a job.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum JobUpdate {
+    /// The progress of a search.
+    Progress(SearchJobProgress),
+    /// The progress of shrinking.
+    Shrinking(ShrinkJobProgress),
+    /// The smallest recording found, and the final counts.
+    Shrunk(Box<Recording>, ShrinkJobProgress),
+    /// The search found a run to the goal.
+    Found(Box<SearchJobResult>),
+    /// The search found no run, for this reason.
+    NotFound(String),
+    /// The progress of fuzzing.
+    Hunting(FuzzJobProgress),
+    /// Fuzzing has ended: the totals, and the violation if one was found.
+    Hunted(FuzzJobProgress, Option<Box<FuzzJobFinding>>),
+    /// The next chunk of an exported file.
+    Piece(String),
+    /// The export has reached this virtual time.
+    Writing { at_us: u64 },
+    /// The export is complete.
+    Written,
+    /// The progress of a linearizability check.
+    Judging(HistoryCheckProgress),
+    /// The result of a linearizability check.
+    Judged(Box<HistoryCheckReport>),
+    /// The progress of reading the attached files.
+    Reading { percent: u32 },
+    /// The imported logs, as one view per cluster.
+    Opened(Vec<ClusterLogView>),
+    /// A lesson's errors, with their line numbers.
+    Lesson(Vec<(usize, String)>),
+    /// Rows of texts, and remarks on them: an answer sheet.
+    Table(Vec<Vec<String>>, Vec<String>),
+    /// The grades of a class.
+    Graded(Box<GradeSheet>),
+    /// The servers in the files of a class.
+    Servers(Vec<ServerSubmission>),
+    /// The values of some trials. The worker waits for the next job.
+    Measured(Vec<Option<u32>>),
+    /// The job failed, with this message.
+    Failed(String),
+}
+
+/// The grades of a class.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct GradeSheet {
+    /// The heads of the columns, and a row for each file.
+    pub rows: Vec<Vec<String>>,
+    /// A summary, and then warnings and statistics.
+    pub remarks: Vec<String>,
+    /// The assignment's title, and the most points.
+    pub title: String,
+    pub most: u32,
+    /// The URLs at which students took a matching lesson.
+    pub addresses: Vec<String>,
+    /// The points of each file, for a platform's gradebook.
+    pub marks: Vec<FileMark>,
+}
+
+impl JobUpdate {
+    /// Whether this is a job's final update, after which the worker ends.
+    pub fn is_result(&self) -> bool {
+        use JobUpdate::{Hunting, Judging, Measured, Piece, Progress, Reading, Shrinking, Writing};
+        !matches!(
+            self,
+            Progress(_)
+                | Shrinking(_)
+                | Hunting(_)
+                | Piece(_)
+                | Writing { .. }
+                | Judging(_)
+                | Reading { .. }
+                | Measured(_)
+        )
+    }
+}
+
+/// The progress of a linearizability check.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct HistoryCheckProgress {
+    /// The number of keys for which an order was found.
+    pub judged: usize,
+    /// The number of keys.
+    pub keys: usize,
+    /// How many steps were tried.
+    pub steps: u64,
+}
+
+/// The result of a linearizability check.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct HistoryCheckReport {
+    /// The verdict.
+    pub title: String,
+    /// The explanation, if the history is not linearizable or the check was undecided.
+    pub reason: Option<String>,
+    /// Further remarks, such as assumptions.
+    pub notes: Vec<String>,
+    /// The diagram of the history, as SVG.
+    pub drawing: String,
+    /// The position of the operation that cannot be ordered, in pixels from the diagram's left edge.
+    pub stuck_at: Option<f64>,
+    /// The diagram with its heading and explanation, as SVG for download.
+    pub file: String,
+}
+
+/// The progress of a state-space search.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SearchJobProgress {
+    /// The number of distinct states visited.
+    pub states: u64,
+    /// The current search depth, in steps.
+    pub depth: u32,
+}
+
+/// The progress of shrinking a recording.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ShrinkJobProgress {
+    /// How many actions are left.
+    pub actions: usize,
+    /// How many recordings were tried.
+    pub replays: u32,
+}
+
+/// The progress of fuzzing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FuzzJobProgress {
+    /// The number of completed runs.
+    pub runs: u64,
+    /// The total length of the runs, in simulated seconds.
+    pub seconds: u64,
+}
+
+/// A run in which a property is violated.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FuzzJobFinding {
+    pub property: Property,
+    /// A description of the violation.
+    pub sentence: String,
+    /// The run up to the violation.
+    pub recording: Recording,
+    /// The number of events before fuzzing began.
+    pub from: u64,
+    /// The number of events up to and including the violation.
+    pub until: u64,
+}
+
+/// A run that reaches a search's goal.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SearchJobResult {
+    pub recording: Recording,
+    /// A caption for each step.
+    pub marks: Vec<Caption>,
+    /// The run is shown from this event on.
+    pub from: u64,
+    /// The number of distinct states visited. `None` if the run was constructed without a search, and so may
+    /// not be the shortest.
+    pub states: Option<u64>,
+    /// Sentences about the values assumed where a typed state was incomplete.
+    pub choices: Vec<String>,
+}

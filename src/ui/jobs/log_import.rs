@@ -1,0 +1,60 @@
+//! The job that imports other systems' logs. Files are read in chunks, since they may exceed the worker's
+//! memory.
+
+use super::job_update::JobUpdate;
+use crate::check::goal::Goal;
+use crate::i18n::say;
+use crate::import::{ClusterLogView, ParsedFile, StreamReader, merge_files, nothing_read};
+use js_sys::Uint8Array;
+use wasm_bindgen::JsValue;
+use web_sys::{File, FileReaderSync};
+
+const CHUNK_BYTES: f64 = (1 << 20) as f64;
+
+/// Reads and merges all files. One unreadable file fails the whole job, so that the user cannot overlook it.
+pub fn import_logs(
+    files: &[File],
+    goal: Option<&str>,
+    report: &dyn Fn(JobUpdate),
+) -> Result<JobUpdate, String> {
+    let goal = goal.map(str::parse::<Goal>).transpose().map_err(|why| why.to_string())?;
+
+    let size: f64 = files.iter().map(|file| file.size()).sum();
+    let mut before = 0.0;
+    let mut readings = Vec::new();
+    for file in files {
+        let progress =
+            |at: f64| report(JobUpdate::Reading { percent: (100.0 * (before + at) / size) as u32 });
+        let why = |why: String| String::from(say!("run-file-not-added", file = file.name(), why));
+        readings.push(read(file, &progress).map_err(why)?);
+        before += file.size();
+    }
+
+    let accounts = merge_files(readings);
+    if let Some(why) = nothing_read(&accounts) {
+        return Err(why.into());
+    }
+    Ok(JobUpdate::Opened(
+        accounts.iter().map(|account| ClusterLogView::with_goal(account, goal.as_ref())).collect(),
+    ))
+}
+
+fn read(file: &File, progress: &dyn Fn(f64)) -> Result<ParsedFile, String> {
+    let mut intake = StreamReader::new(&file.name());
+    let mut at = 0.0;
+    while at < file.size() {
+        let piece =
+            read_range(file, at, at + CHUNK_BYTES).map_err(|_| String::from(say!("run-file-unreadable")))?;
+        intake.take(&piece).map_err(String::from)?;
+        at += CHUNK_BYTES;
+        progress(at.min(file.size()));
+    }
+    intake.finish().map_err(String::from)
+}
+
+/// Reads a file's bytes between two offsets.
+pub(super) fn read_range(file: &File, from: f64, to: f64) -> Result<Vec<u8>, JsValue> {
+    let piece = file.slice_with_f64_and_f64(from, to)?;
+    let bytes = FileReaderSync::new()?.read_as_array_buffer(&piece)?;
+    Ok(Uint8Array::new(&bytes).to_vec())
+}

@@ -1,0 +1,16 @@
+//! Background jobs: long computations in a web worker, and learners' code in a sandbox.
+
+pub mod editor_bindings;
+mod experiment_trials;
+pub mod fuzz;
+pub mod job_hook;
+pub mod job_manager;
+pub mod job_runner;
+pub mod job_update;
+mod linearizability;
+pub mod live_guests;
+pub mod log_import;
+pub mod run_export;
+pub mod sandbox;
+mod teaching;
+pub mod worker;

@@ -1,0 +1,74 @@
+//! A teacher's jobs in the worker: an answer sheet, the check of a lesson, and the grades of a class.
+
+use super::job_update::{GradeSheet, JobUpdate};
+use super::log_import::read_range;
+use crate::explore::sheet::AnswerSheet;
+use crate::grading::{ARCHIVE_MAX, ClassFile, ClassGrades, submitted_servers};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::lesson::{judge_presented, parse_presented};
+use crate::sim::notation::StatePattern;
+use std::cell::Cell;
+use web_sys::File;
+
+/// Builds an answer sheet: one row per question, followed by its answers. The remarks are the assumptions,
+/// and then the steps of a run.
+pub fn sheet(state: &str) -> Result<JobUpdate, String> {
+    let pattern = StatePattern::parse_lenient(state)?;
+    let sheet = AnswerSheet::of(&pattern);
+    let steps = sheet.labelled_steps();
+    let rows = sheet.sections().map(|section| [vec![section.question.into()], section.answers].concat());
+    Ok(JobUpdate::Table(rows.into(), [vec![sheet.assumptions().into()], steps].concat()))
+}
+
+/// Lists the errors in a lesson.
+pub fn check(text: &str) -> JobUpdate {
+    let flaws =
+        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
+    JobUpdate::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect())
+}
+
+/// Grades the files against a lesson.
+pub fn grade(
+    name: &str,
+    lesson: &str,
+    address: Option<&str>,
+    files: &[File],
+    report: &dyn Fn(JobUpdate),
+) -> Result<JobUpdate, String> {
+    let about = |file: &str, why: String| String::from(say!("grade-refused", file, why));
+    let mut class = ClassGrades::new(name, lesson).map_err(|why| about(name, why))?;
+    address.inspect(|address| class.set_address(address));
+    let reported = Cell::new(0);
+    let progress = |percent: usize| {
+        if reported.replace(percent) != percent {
+            report(JobUpdate::Reading { percent: percent as u32 });
+        }
+    };
+    let listed: Vec<_> =
+        files.iter().map(|file| ClassFile::dropped(&file.name(), file.size() as u64)).collect();
+    class.add_files(&listed, &|at| read(&files[at]), &progress)?;
+    let remarks = [vec![class.summary().into()], class.warnings(), class.statistics()].concat();
+    let rows = class.table();
+    let most = class.most_points();
+    Ok(JobUpdate::Graded(Box::new(GradeSheet {
+        rows,
+        remarks,
+        marks: class.marks(),
+        title: class.title,
+        most,
+        addresses: class.addresses,
+    })))
+}
+
+/// Extracts the students' servers from the files. Nothing is run.
+pub fn servers(files: &[File]) -> Result<JobUpdate, String> {
+    let sizes: Vec<_> = files.iter().map(|file| (file.name(), file.size() as u64)).collect();
+    Ok(JobUpdate::Servers(submitted_servers::find(&sizes, &|at| read(&files[at]))?))
+}
+
+fn read(file: &File) -> Result<Vec<u8>, LocalizedText> {
+    if file.size() > ARCHIVE_MAX as f64 {
+        return Err(say!("file-too-long", most = ARCHIVE_MAX.to_string()));
+    }
+    read_range(file, 0.0, file.size()).map_err(|_| say!("run-file-unreadable"))
+}

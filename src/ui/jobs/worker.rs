@@ -1,0 +1,130 @@
+//! Both ends of the web worker. The worker loads the page's own WebAssembly module, which finds no window and
+//! waits for jobs. Jobs and updates are sent as JSON.
+
+use super::job_runner::{self, WorkerJob};
+use super::job_update::JobUpdate;
+use crate::i18n::{self, say};
+use crate::ui::browser::events::listen;
+use crate::ui::browser::files::get_property;
+use crate::ui::browser::language::{ENGLISH, PageLanguage};
+use crate::ui::browser::{dom, fetch};
+use gloo_events::EventListener;
+use gloo_utils::document;
+use js_sys::{Array, Function, Object, Reflect};
+use std::rc::Rc;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, File, MessageEvent, Worker, WorkerOptions, WorkerType};
+
+/// The worker's file, as error messages name it.
+const FILE: &str = "worker.js";
+/// The name of the global function that `static/worker.js` calls with each job.
+const WORK: &str = "wavetankWork";
+
+/// The worker's entry point: registers the function that runs jobs.
+pub fn serve() {
+    let work = Closure::<dyn Fn(String, Option<String>, Function, Array)>::new(
+        |job: String, words: Option<String>, post: Function, files: Array| {
+            // Only the first job comes with the translation catalogue.
+            if let Some(words) = words {
+                i18n::set_catalogue(&words);
+            }
+            let files: Vec<File> = files.iter().filter_map(|file| file.dyn_into().ok()).collect();
+            let report = |update: JobUpdate| {
+                let text = serde_json::to_string(&update).unwrap_or_default();
+                // A failure means that the page no longer listens.
+                let _ = post.call1(&JsValue::NULL, &text.into());
+            };
+            match serde_json::from_str::<WorkerJob>(&job) {
+                Ok(job) => job_runner::run(job, &files, &report),
+                Err(why) => report(JobUpdate::Failed(say!("run-not-a-job", why = why.to_string()).into())),
+            }
+        },
+    );
+    // If this fails, `static/worker.js` reports the missing function.
+    let _ = Reflect::set(&js_sys::global(), &WORK.into(), &work.into_js_value());
+}
+
+/// Owns a worker. The worker ends with its job's result, or when this is dropped, and reports nothing after that.
+pub struct WorkerHandle {
+    worker: Worker,
+    _listeners: [EventListener; 2],
+}
+
+impl WorkerHandle {
+    /// Starts a job. `report` gets every update, and may drop the handle. If no worker can be started, it
+    /// gets the error at once.
+    #[must_use]
+    pub fn start(job: &WorkerJob, files: &[File], report: Box<dyn Fn(JobUpdate)>) -> Option<WorkerHandle> {
+        let worker =
+            spawn(job, files).map_err(|_| report(JobUpdate::Failed(say!("run-no-worker").into()))).ok()?;
+
+        let running = worker.clone();
+        let report = Rc::new(move |update: JobUpdate| {
+            if update.is_result() {
+                running.terminate();
+            }
+            report(update);
+        });
+
+        let report_error = Rc::clone(&report);
+        let on_message = listen(&worker, "message", move |event: &MessageEvent| {
+            let text = event.data().as_string().unwrap_or_default();
+            report(serde_json::from_str(&text).unwrap_or_else(|why| {
+                JobUpdate::Failed(say!("run-worker-unreadable", why = why.to_string()).into())
+            }));
+        });
+
+        let on_error = listen(&worker, "error", move |event: &Event| {
+            event.prevent_default();
+            fetch::report_missing();
+            // A failed download gives an event without a message.
+            let why = get_property(event, "message").as_string();
+            let why = why.unwrap_or_else(|| say!("run-worker-not-loaded", file = FILE).into());
+            report_error(JobUpdate::Failed(say!("run-worker-failed", why).into()));
+        });
+
+        Some(WorkerHandle { worker, _listeners: [on_message, on_error] })
+    }
+
+    /// Sends another job to a worker that is still running.
+    pub fn send(&self, job: &WorkerJob) -> Result<(), JsValue> {
+        self.worker.post_message(&pack(job, &[])?.into())
+    }
+}
+
+impl Drop for WorkerHandle {
+    fn drop(&mut self) {
+        self.worker.terminate();
+    }
+}
+
+fn spawn(job: &WorkerJob, files: &[File]) -> Result<Worker, JsValue> {
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    let worker = Worker::new_with_options(&read_address("page-worker")?, &options)?;
+
+    let message = pack(job, files)?;
+    let set = |name: &str, value: JsValue| Reflect::set(&message, &name.into(), &value);
+    set("module", read_address("page-module")?.into())?;
+    set("wasm", read_address("page-wasm")?.into())?;
+    let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
+    set("catalogue", read_address(&language.meta_name())?.into())?;
+    worker.post_message(&message)?;
+    Ok(worker)
+}
+
+fn pack(job: &WorkerJob, files: &[File]) -> Result<Object, JsValue> {
+    let message = Object::new();
+    let job = serde_json::to_string(job).map_err(|why| why.to_string())?;
+    Reflect::set(&message, &"job".into(), &job.into())?;
+    Reflect::set(&message, &"files".into(), &files.iter().collect::<Array>())?;
+    Ok(message)
+}
+
+/// The full address of the file that a `<meta>` element names.
+fn read_address(name: &str) -> Result<String, JsValue> {
+    let file = dom::read_meta(name).ok_or(JsValue::NULL)?;
+    let base = document().base_uri()?.unwrap_or_default();
+    Ok(web_sys::Url::new_with_base(&file, &base)?.href())
+}

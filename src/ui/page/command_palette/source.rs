@@ -1,0 +1,213 @@
+//! Collects and orders the palette's results: questions about the run, commands, lessons, examples and
+//! panels.
+
+use super::corpus::{CorpusEntry, SearchCorpus};
+use crate::i18n::{LocalizedText, say};
+use crate::questions::{self, QuestionAtEvent, SearchMatch};
+use crate::ui::commands::{self, CommandContext, CommandTarget, CommandTargetKind, CommandText, PageCommand};
+use crate::ui::panels::{examples, search_panel};
+use crate::ui::state::run_store::RunStore;
+use crate::ui::state::setup::screen_route::LessonLink;
+use crate::ui::state::sidebar_tab::SidebarTab;
+
+/// The most results shown.
+const SHOWN_MAX: usize = 14;
+/// The most results from the corpus.
+const CORPUS_MAX: usize = 5;
+/// From this many words on, a query is a sentence. Two Chinese characters count as a word.
+const SENTENCE_MIN: usize = 4;
+/// The commands suggested before anything is typed.
+const OFFERED: [&str; 3] = ["crash-leader", "partition", "keys"];
+/// Commands that the palette omits: they make no sense from a dialog, or duplicate a panel's result.
+const LEFT_OUT: [&str; 11] = [
+    "palette",
+    "close",
+    "cut",
+    "next-message",
+    "previous-message",
+    "play",
+    "step",
+    "back",
+    "show-examples",
+    "show-rules",
+    "show-search",
+];
+
+/// What choosing a result opens or runs.
+#[derive(Clone, PartialEq)]
+pub enum PaletteTarget {
+    Question(QuestionAtEvent),
+    Command(&'static PageCommand, CommandTarget),
+    Example(&'static str),
+    Lesson(LessonLink),
+    Panel(SidebarTab),
+    /// A question that is answered by searching all runs.
+    Search(usize),
+}
+
+/// One result in the palette's list.
+#[derive(Clone, PartialEq)]
+pub struct PaletteResult {
+    pub goal: PaletteTarget,
+    pub label: String,
+    /// For a lesson's step, its number and the lesson's title.
+    pub place: Option<String>,
+    /// Additional search keywords.
+    more: String,
+    pub key: &'static str,
+    /// Why the command is unavailable now.
+    pub why_not: Option<String>,
+}
+
+impl PaletteResult {
+    fn new(goal: PaletteTarget, label: impl Into<String>, more: impl Into<String>) -> PaletteResult {
+        PaletteResult { goal, label: label.into(), place: None, more: more.into(), key: "", why_not: None }
+    }
+
+    fn from_question(run_store: &RunStore, asked: QuestionAtEvent) -> PaletteResult {
+        let keywords = match asked.question {
+            questions::RunQuestion::Meaning(term) => say!("term-keywords", term),
+            question => say!("ask-keywords", question = question.name()),
+        };
+        PaletteResult::new(
+            PaletteTarget::Question(asked),
+            run_store.question_text(asked).to_string(),
+            keywords,
+        )
+    }
+
+    fn from_entry(entry: &CorpusEntry) -> PaletteResult {
+        match entry.clone() {
+            CorpusEntry::Example(name) => PaletteResult::new(
+                PaletteTarget::Example(name),
+                say!("panel-example", name),
+                say!("panel-example-about", name),
+            ),
+            CorpusEntry::Step { lesson, title, step, label } => {
+                let goal = PaletteTarget::Lesson(LessonLink { name: lesson, step, hash: String::new() });
+                let place = (step > 1).then(|| say!("palette-step", step, title).into());
+                PaletteResult { place, ..PaletteResult::new(goal, label, "") }
+            }
+        }
+    }
+
+    /// Builds the result for a command, unless the command is hidden.
+    fn from_command(
+        context: &CommandContext,
+        act: &'static PageCommand,
+        on: CommandTarget,
+    ) -> Option<PaletteResult> {
+        let look = act.button_state(context, on)?;
+        let hint = look.hint.map(String::from).unwrap_or_default();
+        let label = match (act.label, on) {
+            (CommandText::None, _) => act.key_description(context),
+            (_, CommandTarget::Server(server)) => {
+                let label = look.label?.to_string();
+                // Some labels already name the server.
+                if label.ends_with(&server.to_string()) {
+                    label
+                } else {
+                    say!("palette-act-on", act = label, server).into()
+                }
+            }
+            // Prefer the screen reader's label, since some buttons show only a symbol.
+            _ => look.aria_label.or(look.label)?.into(),
+        };
+        let more = format!("{hint} {} {}", act.name, act.console_command);
+        Some(PaletteResult {
+            key: act.key,
+            why_not: look.why_not,
+            ..PaletteResult::new(PaletteTarget::Command(act, on), label, more)
+        })
+    }
+
+    /// Returns the label of the result's category.
+    pub fn kind(&self) -> LocalizedText {
+        let kind = match self.goal {
+            PaletteTarget::Question(QuestionAtEvent {
+                question: questions::RunQuestion::Meaning(_), ..
+            }) => "word",
+            PaletteTarget::Question(_) | PaletteTarget::Search(_) => "question",
+            PaletteTarget::Command(..) => "act",
+            PaletteTarget::Example(_) => "example",
+            PaletteTarget::Lesson(_) => "lesson",
+            PaletteTarget::Panel(_) => "panel",
+        };
+        say!("palette-kind", kind)
+    }
+}
+
+/// Returns the results for a query, or suggestions for the current state if it is empty.
+pub fn find_results(context: &CommandContext, corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
+    let run_store = context.run_store;
+    if typed.trim().is_empty() {
+        let asked = run_store
+            .with_run(questions::now)
+            .into_iter()
+            .map(|question| PaletteResult::from_question(run_store, question.into()));
+        let acts = commands::all().filter(|act| OFFERED.contains(&act.name));
+        return asked
+            .chain(acts.filter_map(|act| PaletteResult::from_command(context, act, CommandTarget::All)))
+            .collect();
+    }
+
+    let mut all: Vec<PaletteResult> = Vec::new();
+    let ids: Vec<_> = run_store.with_run(|run| run.world().ids().collect());
+    for act in commands::all().filter(|act| !LEFT_OUT.contains(&act.name)) {
+        match act.target_kind {
+            CommandTargetKind::All => {
+                all.extend(PaletteResult::from_command(context, act, CommandTarget::All))
+            }
+            CommandTargetKind::Server => {
+                all.extend(
+                    ids.iter().filter_map(|id| {
+                        PaletteResult::from_command(context, act, CommandTarget::Server(*id))
+                    }),
+                );
+            }
+            CommandTargetKind::Message | CommandTargetKind::Link => {}
+        }
+    }
+
+    all.extend(examples::names().map(|name| PaletteResult::from_entry(&CorpusEntry::Example(name))));
+    all.extend(SidebarTab::all().map(|tab| {
+        PaletteResult::new(
+            PaletteTarget::Panel(tab),
+            say!("page-tab", name = tab.name()),
+            say!("palette-kind", kind = "panel"),
+        )
+    }));
+    all.extend(
+        search_panel::goals()
+            .enumerate()
+            .map(|(at, label)| PaletteResult::new(PaletteTarget::Search(at), label, say!("palette-ever"))),
+    );
+
+    let texts = all.iter().map(|find| format!("{} | {}", find.label, find.more));
+    let found = |meant| match meant {
+        SearchMatch::Question(asked) => PaletteResult::from_question(run_store, asked),
+        SearchMatch::Other(at) => all[at].clone(),
+    };
+    let meant = run_store.with_run(|run| questions::find(run, typed, texts));
+    merge(meant.into_iter().take(SHOWN_MAX).map(found).collect(), corpus, typed)
+}
+
+/// Inserts the corpus's results after those that match well.
+fn merge(mut found: Vec<PaletteResult>, corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
+    let is_about_the_run =
+        typed.as_bytes().windows(2).any(|pair| matches!(pair, [b's' | b'S', b'1'..=b'9'] | [_, b'=']));
+    let words = typed.split_whitespace().count() + typed.chars().filter(|it| !it.is_ascii()).count() / 2;
+    // A sentence often matches one question for each server, which would bury the lessons.
+    let most = if is_about_the_run || words < SENTENCE_MIN { SHOWN_MAX - CORPUS_MAX } else { 1 };
+    let matches_well = |find: &&PaletteResult| {
+        is_about_the_run || corpus.thesaurus.covers(&format!("{} {}", find.label, find.more), typed)
+    };
+
+    let rest = found.split_off(found.iter().take(most).take_while(matches_well).count());
+    for find in corpus.search(typed).take(CORPUS_MAX).map(PaletteResult::from_entry).chain(rest) {
+        if found.len() < SHOWN_MAX && found.iter().all(|other| other.goal != find.goal) {
+            found.push(find);
+        }
+    }
+    found
+}

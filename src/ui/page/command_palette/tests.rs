@@ -1,0 +1,110 @@
+//! Tests the ranking of the command palette's results against lists of queries.
+
+use super::corpus::SearchCorpus;
+use super::source::{PaletteResult, PaletteTarget, find_results};
+use crate::learn::lesson::parse;
+use crate::sim::Setup;
+use crate::timeline::StartState;
+use crate::ui::commands::CommandContext;
+use crate::ui::page::random_walk_tests::open_page;
+use crate::ui::screens::learn::course::CourseEntry;
+
+use crate::ui::state::run_store::{NoAutosave, RunStore};
+use std::fs;
+use std::rc::Rc;
+
+fn read(path: &str) -> String {
+    fs::read_to_string(format!("static/lessons/{path}")).unwrap()
+}
+
+fn read_corpus(language: &str) -> SearchCorpus {
+    let rows: Vec<CourseEntry> = serde_json::from_str(&read("en/index.json")).unwrap();
+    let lesson = |row: &CourseEntry| {
+        (row.lesson.clone(), parse(&read(&format!("{language}/{}.md", row.lesson))).unwrap())
+    };
+    let mut files = vec![read("search/en.txt"), read(&format!("search/{language}.txt"))];
+    files.dedup();
+    SearchCorpus::new(&rows.iter().map(lesson).collect::<Vec<_>>(), &files)
+}
+
+/// What the palette lists in a cluster that has a leader.
+fn search(corpus: &SearchCorpus, typed: &str) -> Vec<PaletteResult> {
+    let run_store = RunStore::create(&Setup::new(5, 7), StartState::Empty, &NoAutosave, true).unwrap();
+    run_store.run_for(500_000);
+    find_results(
+        &CommandContext {
+            run_store: &run_store,
+            page: &open_page(&Rc::default(), Rc::default(), &run_store),
+        },
+        corpus,
+        typed,
+    )
+}
+
+fn name_of(find: &PaletteResult) -> &str {
+    match &find.goal {
+        PaletteTarget::Lesson(link) => &link.name,
+        PaletteTarget::Example(name) => name,
+        _ => &find.label,
+    }
+}
+
+/// Each file is `SET.LANGUAGE.txt`. `--nocapture` shows the misses.
+#[test]
+fn questions_have_an_answer_among_the_first_three_results() {
+    let mut failed = Vec::new();
+    for file in fs::read_dir("tests/questions/search").unwrap().map(Result::unwrap) {
+        let name = file.file_name().into_string().unwrap();
+        let corpus = read_corpus(name.split('.').nth(1).unwrap());
+        let text = fs::read_to_string(file.path()).unwrap();
+        let lines: Vec<&str> =
+            text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
+        let mut hits = 0;
+        for line in &lines {
+            let fields: Vec<&str> = line.split(" | ").collect();
+            let found = search(&corpus, fields[0]);
+            let first: Vec<&str> = found.iter().take(3).map(name_of).collect();
+            if fields[1].split([' ', ',']).any(|accepted| first.contains(&accepted)) {
+                hits += 1;
+            } else {
+                println!("{line}\n    found {first:?}");
+            }
+        }
+        println!("{name}: {hits} of {}", lines.len());
+        let percent = if name.starts_with("tuning") { 95 } else { 80 };
+        failed.extend((hits * 100 < lines.len() * percent).then_some(name));
+    }
+    assert!(failed.is_empty(), "{failed:?}");
+}
+
+#[test]
+fn good_matches_about_the_run_acts_and_terms_stay_first() {
+    let corpus = read_corpus("en");
+    let text = fs::read_to_string("tests/questions/search_first.txt").unwrap();
+    for (typed, label) in text.lines().filter_map(|line| line.split_once(" | ")) {
+        assert_eq!(search(&corpus, typed)[0].label, label, "{typed}");
+    }
+    assert!(search(&corpus, "xyzzy").is_empty());
+}
+
+#[test]
+fn a_teachers_question_is_found_but_not_by_its_answer() {
+    let text = "# Zoo\nminutes: 1\n\nLook.\n\n---\n\nGuess.\n\nask: Which animal?\n- [x] Zebra\n- [ ] Okapi\nbecause: Zebra.";
+    let corpus = SearchCorpus::new(&[("zoo.md".into(), parse(text).unwrap())], &[]);
+    assert_eq!(search(&corpus, "animals")[0].label, "Which animal?");
+    assert!(search(&corpus, "zebra").is_empty());
+}
+
+#[test]
+fn everyday_questions_name_steps_and_examples_that_exist() {
+    let text = read("search/en.txt") + &read("search/zh.txt");
+    for (key, _) in text.lines().filter_map(|line| line.split_once(": ")) {
+        let exists = match key.split_once(' ') {
+            Some((name, step)) => {
+                parse(&read(&format!("en/{name}.md"))).unwrap().steps.len() >= step.parse().unwrap()
+            }
+            None => super::examples::names().any(|name| name == key),
+        };
+        assert!(exists, "{key}");
+    }
+}

@@ -1,0 +1,226 @@
+//! Keyboard shortcuts, and the dialog that lists them and can turn single-key shortcuts off.
+
+use crate::i18n::say;
+use crate::raft::ServerId;
+use crate::ui::browser::dom;
+use crate::ui::browser::events::listen;
+use crate::ui::browser::hooks::clone;
+use crate::ui::commands::{self, CommandContext};
+use crate::ui::screens::learn;
+use crate::ui::state::hooks::{use_page, use_run_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::{BASIC_KEYS, DialogKind, PageLayout, PageStateChange};
+use crate::ui::state::run_store::{NoticeKind, SelectedItem};
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::state::sidebar_tab::SidebarTab;
+use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::widgets::localized_html::IntoHtml;
+use gloo_utils::document;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, KeyboardEvent};
+use yew::prelude::*;
+
+/// Keys that the focused widget handles itself. They also appear in the list of shortcuts.
+const WIDGET_KEYS: [(&str, &str); 3] = [("← →", "row"), ("←  →", "moves"), ("+  −", "zooms")];
+
+/// Whether the focused element or an open dialog handles this key. Only a dialog or menu blocks the palette's
+/// shortcut.
+fn is_taken(event: &KeyboardEvent, opens_palette: bool, has_tabbed: bool) -> bool {
+    let typing = dom::closest(event, "input:not([type=range]), textarea, select, [contenteditable]");
+    // Enter and Space press a button. In the cluster view only Enter does, and Space toggles playback.
+    let pressed = match event.key().as_str() {
+        "Enter" => "button, a, summary, [role=button], [role=tab]",
+        " " if has_tabbed => "button, a, summary, [role=tab]",
+        _ => ":not(*)",
+    };
+    is_covered() || !opens_palette && (typing.is_some() || dom::closest(event, pressed).is_some())
+}
+
+/// Returns a key's name, as spelled in the list of shortcuts.
+fn name_of(event: &KeyboardEvent, is_presenting: bool) -> String {
+    let key = event.key();
+    match key.as_str() {
+        " " => "Space".to_owned(),
+        "Escape" => "Esc".to_owned(),
+        "z" | "k" if event.ctrl_key() || event.meta_key() => format!("Ctrl {}", key.to_ascii_uppercase()),
+        // In a presentation nothing scrolls, so the arrows change the step.
+        "ArrowLeft" if is_presenting => "PageUp".to_owned(),
+        "ArrowRight" if is_presenting => "PageDown".to_owned(),
+        _ if key.chars().count() == 1 => key.to_ascii_uppercase(),
+        _ => key,
+    }
+}
+
+/// Whether a dialog or menu is open. It then gets all keys, wherever the focus is.
+fn is_covered() -> bool {
+    dom::query("dialog[open], .menu:popover-open").is_some()
+}
+
+/// Asks the embedding page to change its slide, when paging past the first or last step. Returns whether the
+/// request was sent.
+fn forward_to_parent_page(page: &PageHandle, name: &str) -> bool {
+    let (is_first, is_last) = match page.run_store().walkthrough() {
+        // A lesson gets here only if it has no further step in this direction.
+        _ if page.screen.is_lesson() => (true, true),
+        Some(view) => (view.done == 0, view.done == view.steps.len()),
+        // A run without steps returns the keys that the slides forwarded to it.
+        None if gloo_utils::document().has_focus() == Ok(false) => (true, true),
+        None => return false,
+    };
+
+    let message = match name {
+        "PageDown" if is_last => "wavetank-next",
+        "PageUp" if is_first => "wavetank-previous",
+        _ => return false,
+    };
+    let outside = web_sys::window().and_then(|window| window.parent().ok()?);
+    outside.is_some_and(|outside| outside.post_message(&message.into(), "*").is_ok())
+}
+
+/// Types a key into the write field, if there is one.
+fn type_into_field(key: &str) -> Option<()> {
+    let field: HtmlInputElement = dom::query(".ask input")?.unchecked_into();
+    let is_text = key.chars().count() == 1 && !BASIC_KEYS.contains(&key);
+    is_text.then(|| field.set_value(&(field.value() + key)))?;
+    field.focus().ok()
+}
+
+/// Handles a key press. Returns whether it was used.
+fn handle(event: &KeyboardEvent, page: &PageHandle, has_tabbed: bool) -> bool {
+    let name = name_of(event, page.layout != PageLayout::Workbench);
+    let run_store = &page.run_store();
+    let opens_palette = name == "Ctrl K";
+    let chord = opens_palette || name == "Ctrl Z" && !event.shift_key();
+    let modified = event.ctrl_key() || event.meta_key() || event.alt_key();
+
+    if matches!(page.screen, ScreenRoute::Write(_))
+        || matches!(page.screen, ScreenRoute::Measure(_)) && !opens_palette
+        || modified && !chord
+        || event.is_composing()
+        || is_taken(event, opens_palette, has_tabbed)
+    {
+        return false;
+    }
+
+    if !chord && !page.tools && type_into_field(&event.key()).is_some() {
+        return true;
+    }
+    if !opens_palette && !page.takes_shortcut(&name) {
+        return false;
+    }
+    // Chords and Escape are not typed by accident, so they work even with shortcuts off.
+    if !page.shortcuts && !chord && name != "Esc" {
+        return false;
+    }
+
+    let turns_lesson =
+        page.layout != PageLayout::Workbench && name.starts_with("Page") && page.screen.is_lesson();
+    if turns_lesson && learn::steps::turn(page, name == "PageDown") {
+        return true;
+    }
+    if page.layout == PageLayout::Embed && forward_to_parent_page(page, &name) || turns_lesson {
+        return true;
+    }
+
+    let context = CommandContext { run_store: run_store, page };
+    if let Some(number) = name.parse().ok().and_then(ServerId::new) {
+        return select_server(&context, number);
+    }
+
+    let same: Vec<&commands::PageCommand> = commands::all().filter(|act| act.key == name).collect();
+    // Commands can share a key, as crash and restart do. Use the first that is visible for the selection.
+    let fits = same.iter().find_map(|act| {
+        let on = act.selected_target(run_store).ok()?;
+        act.button_state(&context, on).map(|_| (act, on))
+    });
+    match (fits, same.first().map(|act| act.selected_target(run_store))) {
+        (Some((act, on)), _) => act.perform(&context, on),
+        (None, Some(Err(select))) => run_store.notify(NoticeKind::Note, select),
+        (None, _) => return false,
+    }
+    true
+}
+
+/// Selects a server, or moves it across the partition being built. Returns whether the server exists.
+fn select_server(context: &CommandContext, id: ServerId) -> bool {
+    if context.run_store.with_run(|run| run.world().server(id).is_none()) {
+        return false;
+    }
+    if context.page.partition.is_some() {
+        context.page.dispatch(PageStateChange::Toggle(id));
+    } else {
+        context.run_store.select(Some(SelectedItem::Server(id)));
+    }
+    true
+}
+
+/// Lists each shortcut once, with its description.
+fn list_shortcuts(context: &CommandContext) -> Vec<(&'static str, String)> {
+    let mut rows: Vec<(&'static str, String)> = Vec::new();
+    for act in commands::all().filter(|act| !act.key.is_empty()) {
+        if rows.iter().all(|(key, _)| *key != act.key) {
+            rows.push((act.key, act.key_description(context)));
+        }
+    }
+    rows.extend(WIDGET_KEYS.map(|(key, does)| (key, say!("page-keys-tape", does).into())));
+    rows
+}
+
+/// Listens to the keyboard as long as the component lives.
+#[hook]
+pub fn use_keys(page: &PageHandle) {
+    let page = page.clone();
+    use_memo((), move |()| {
+        // Space presses a button that was reached by Tab. After a click, it plays as it does everywhere.
+        let has_tabbed = Rc::new(Cell::new(false));
+        let reset = Rc::clone(&has_tabbed);
+        let on_key = move |event: &KeyboardEvent| {
+            has_tabbed.set(has_tabbed.get() || event.key() == "Tab");
+            if handle(event, &page.latest(), has_tabbed.get()) {
+                event.prevent_default();
+            }
+        };
+        [
+            listen(&document(), "keydown", on_key),
+            listen(&document(), "pointerdown", move |_: &Event| reset.set(false)),
+        ]
+    });
+}
+
+/// The help dialog, with the list of shortcuts.
+#[component]
+pub fn KeysDialog() -> Html {
+    let run_store = use_run_store();
+    let page = use_page();
+    let toggle = clone!([page], move |_: Event| page.dispatch(PageStateChange::Shortcuts(!page.shortcuts)));
+    let rows = list_shortcuts(&CommandContext { run_store: &run_store, page: &page });
+    let body = html! {
+        <>
+            <p>{ say!("page-help").into_html() }</p>
+            <p class="faint">{ say!("page-help-sources").into_html() }</p>
+            <div class="actions">
+                { for [(SidebarTab::Lessons, say!("page-help-learn")), (SidebarTab::Legend, say!("page-help-legend"))].into_iter().map(|(tab, label)| {
+                    let page = page.clone();
+                    let onclick = move |_: MouseEvent| {
+                        page.dispatch(PageStateChange::Close(DialogKind::Keys));
+                        if tab == SidebarTab::Lessons { page.show(ScreenRoute::Course) } else { page.dispatch(PageStateChange::Tab(tab)) }
+                    };
+                    html! { <button key={tab.name()} type="button" class="button" {onclick}>{ label.into_html() }</button> }
+                }) }
+                { commands::draw_named("glossary") }
+            </div>
+            <h3>{ say!("page-keys-list").into_html() }</h3>
+            <label class="check"><input type="checkbox" checked={page.shortcuts} onchange={toggle} />{ say!("page-keys-single") }</label>
+            <dl class="keys">
+                { for rows.into_iter().map(|(key, what)| html! {
+                    <div key={key}><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></div>
+                }) }
+            </dl>
+            <p class="faint">{ say!("page-keys-about").into_html() }</p>
+            <p class="faint">{ say!("page-keys-raftscope").into_html() }</p>
+        </>
+    };
+    page_dialog(&page, DialogKind::Keys, say!("page-keys"), body)
+}

@@ -1,0 +1,55 @@
+//! The reduced screen for presenting and embedding: the cluster, the logs, a caption and step buttons.
+
+use crate::i18n::say;
+use crate::ui::commands::{self};
+use crate::ui::panels::caption::CaptionPanel;
+use crate::ui::picture::cluster_and_logs::ClusterPicture;
+use crate::ui::runs::address_bar;
+use crate::ui::state::hooks::{use_page, use_view};
+use crate::ui::state::page_state::PageLayout;
+use crate::ui::widgets::localized_html::IntoHtml;
+use crate::ui::widgets::notices::Notices;
+use yew::prelude::*;
+
+/// Renders the button that leads to the full page.
+pub fn exit_button(layout: PageLayout) -> Html {
+    html! {
+        <span class="show-end">
+            if layout == PageLayout::Present {
+                { commands::draw_named("present") }
+            } else {
+                <a class="button" target="_blank" rel="noopener" href={address_bar::standalone_url()}>{ say!("page-open-outside").into_html() }</a>
+            }
+        </span>
+    }
+}
+
+/// Shows a run in presentation or embedded mode.
+#[component]
+pub fn PresentationScreen() -> Html {
+    let page = use_page();
+    let walkthrough = use_view(|run_store| run_store.walkthrough());
+    html! {
+        <>
+            <main class={classes!("show", page.layout.class())} id="main">
+                <ClusterPicture detailed={walkthrough.is_some()} />
+                if let Some(view) = &*walkthrough {
+                    <section class="caption" aria-label={say!("panel-recording").to_string()}>
+                        <b class="show-title">{ &*view.title }</b>
+                        <p class="caption-text" role="status">{ view.done.checked_sub(1).and_then(|last| view.steps.get(last)).map(|mark| mark.text.clone()) }</p>
+                        <span class="faint">{ say!("panel-recording-step", step = view.done, steps = view.steps.len()).into_html() }</span>
+                    </section>
+                } else {
+                    <CaptionPanel />
+                }
+                <nav class="show-steps" aria-label={say!("page-show").to_string()}>
+                    { commands::draw_named("previous-step") }
+                    { commands::draw_named("play") }
+                    { commands::draw_named("next-step") }
+                    { exit_button(page.layout) }
+                </nav>
+            </main>
+            <Notices />
+        </>
+    }
+}

@@ -1,0 +1,130 @@
+//! Starts the page with the tab's previous run, the run in the URL, or a new one.
+
+use super::app::{App, AppProps};
+use super::{browser_services, router, window_api};
+use crate::i18n;
+use crate::sim::Setup;
+use crate::timeline::StartState;
+use crate::ui::browser::dom;
+use crate::ui::browser::language;
+use crate::ui::browser::preferences::{self, ColourTheme};
+use crate::ui::jobs::worker;
+use crate::ui::picture::cluster_and_logs;
+use crate::ui::runs::saved_runs::BrowserAutosave;
+use crate::ui::runs::{address_bar, new_run, panic_screen, saved_runs};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::state::setup::url_query::UrlQuery;
+use futures_util::future::{Either, select};
+use gloo_timers::future::TimeoutFuture;
+
+/// How long the start waits for the tab's stored run.
+const STORAGE_WAIT_MS: u32 = 5000;
+
+/// The entry point: creates the run store, and mounts the components into `#app`. In a web worker, waits for
+/// jobs instead.
+pub fn start() {
+    // `tests/page/lib.mjs` collects these lines.
+    i18n::record_with(|name| web_sys::console::debug_1(&["said ", name].concat().into()));
+    if web_sys::window().is_none() {
+        return worker::serve();
+    }
+
+    language::init();
+    panic_screen::install_panic_hook();
+    ColourTheme::from_name(preferences::read("theme").as_deref()).apply();
+    wasm_bindgen_futures::spawn_local(open(saved_runs::session()));
+}
+
+/// Starts the page once its run is ready. After a reload, it continues the tab's run.
+async fn open(session: Option<String>) {
+    if let Some((run_store, wanted)) = resume_or_create_run(session).await {
+        mount(run_store, wanted).await;
+    }
+}
+
+/// Resumes the tab's saved run, or else creates the one in the URL. The URL's parameters are returned only
+/// for a new run.
+async fn resume_or_create_run(session: Option<String>) -> Option<(RunStore, Option<UrlQuery>)> {
+    let mut resume_error = None;
+    let mut pending = None;
+    if let Some(id) = session {
+        match select(Box::pin(saved_runs::resume(id)), TimeoutFuture::new(STORAGE_WAIT_MS)).await {
+            Either::Left((Ok(resumed), _)) => return Some((saved_runs::open_resumed(resumed)?, None)),
+            Either::Left((Err(why), _)) => resume_error = Some(why),
+            Either::Right(((), resuming)) => pending = Some(resuming),
+        }
+    }
+
+    let wanted = new_run::read_url_query();
+    TimeoutFuture::new(0).await;
+    let run_store = create_run(&wanted)?;
+
+    if let Some(why) = resume_error {
+        run_store.notify(NoticeKind::Error, why);
+    }
+    if let Some(resuming) = pending {
+        wasm_bindgen_futures::spawn_local(saved_runs::restore_when_read(run_store.clone(), resuming));
+    }
+    Some((run_store, Some(wanted)))
+}
+
+/// Creates a run from the URL's setup, and then opens the run in its fragment if there is one.
+fn create_run(wanted: &UrlQuery) -> Option<RunStore> {
+    let run_store = match RunStore::new(&wanted.setup, wanted.start.clone(), &BrowserAutosave) {
+        Ok(run_store) => run_store,
+        // The URL's setup was validated, so this is unexpected. Show the error, and use the default setup.
+        Err(error) => {
+            let run_store = RunStore::new(&Setup::new(5, 1), StartState::Empty, &BrowserAutosave).ok()?;
+            run_store.notify(NoticeKind::Error, error.to_string());
+            run_store
+        }
+    };
+
+    // Pause, so that the user can inspect a typed state before it changes.
+    if wanted.start != StartState::Empty {
+        run_store.pause();
+    }
+    for error in &wanted.errors {
+        run_store.notify(NoticeKind::Error, String::from(error.clone()));
+    }
+
+    address_bar::open(&run_store);
+    Some(run_store)
+}
+
+/// Mounts the components into `#app`.
+async fn mount(run_store: RunStore, wanted: Option<UrlQuery>) {
+    // Yield to the browser, so that creating the run and the first render are separate tasks.
+    TimeoutFuture::new(0).await;
+
+    saved_runs::install(&run_store);
+    let is_embedded = wanted.as_ref().is_some_and(|wanted| wanted.embed);
+    let layout = if is_embedded { PageLayout::Embed } else { PageLayout::Workbench };
+    let page = PageHandle::new(browser_services::create(), run_store.clone(), layout);
+
+    if wanted.is_none() && page.addressed_screen() != ScreenRoute::Explore {
+        // The restored run is off screen. If it has no actions, let it play when Explore opens, as on a first
+        // visit.
+        if let Some(note) = run_store.notice().filter(|notice| notice.tone == NoticeKind::Note) {
+            run_store.dismiss(note.id);
+        }
+        if run_store.whole_recording().actions.is_empty() {
+            run_store.play();
+        }
+    }
+
+    browser_services::follow_storage(&page);
+    router::install(&page);
+    // The page also works without `window.wavetank`.
+    let _ = window_api::install(&page);
+
+    let Some(root) = dom::query("#app") else { return };
+    if let Ok(Some(picture)) = root.query_selector(".picture") {
+        cluster_and_logs::measure(&page, &picture);
+    }
+    root.set_inner_html("");
+    yew::Renderer::<App>::with_root_and_props(root, AppProps { page, wanted }).render();
+}

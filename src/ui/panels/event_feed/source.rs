@@ -1,0 +1,235 @@
+//! Builds the event feed's rows from a window of the trace. Each event is described once, and only when the
+//! window reaches it.
+
+use crate::explain::{
+    EventFilter, EventSentence, TraceContext, election_of, fold_elections, is_repeated_refusal, is_routine,
+    sentence,
+};
+use crate::i18n::LocalizedText;
+use crate::raft::{MessageBody, Term};
+use crate::sim::{Event, EventId, EventKind, PacketContent};
+use crate::timeline::Run;
+use crate::ui::state::run_store::RunStore;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// The maximum number of rows in the feed.
+pub const ROWS_MAX: usize = 200;
+/// The maximum number of events to describe in one update, while looking for rows that pass the filter.
+const SCANNED_EVENTS_MAX: usize = 4000;
+
+/// One described event. Two are equal if they have the same run and event ID.
+#[derive(Clone, Debug)]
+pub struct FeedEvent {
+    /// Identifies the run.
+    pub generation: u64,
+    /// The time of the event, in microseconds.
+    pub at_us: u64,
+    pub sentence: EventSentence,
+    /// The term of the election under which this event is folded, if any.
+    pub election: Option<Term>,
+    /// The output that the user's server code printed in this event.
+    pub printed: Option<String>,
+}
+
+impl FeedEvent {
+    #[must_use]
+    pub fn event(&self) -> EventId {
+        self.sentence.about.event
+    }
+}
+
+impl PartialEq for FeedEvent {
+    fn eq(&self, other: &FeedEvent) -> bool {
+        (self.generation, self.event()) == (other.generation, other.event())
+    }
+}
+
+/// The data from which the event feed is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventFeedView {
+    /// The rows, newest at the end.
+    pub rows: Vec<Rc<FeedEvent>>,
+    /// Whether there are events before the first row.
+    pub more_before: bool,
+    /// Whether a heartbeat has arrived since the last row, and no event since then passes the filter.
+    pub heartbeats_after: bool,
+    /// Whether there is any event at all.
+    pub has_events: bool,
+    /// How many servers there are.
+    pub servers: u8,
+}
+
+/// A line of the event feed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FeedLine {
+    /// The line's event. For an election, the win, or else its first event.
+    pub row: Rc<FeedEvent>,
+    pub kind: FeedLineKind,
+}
+
+/// Whether a line of the feed shows a single event, an election, or part of an election.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FeedLineKind {
+    /// An event outside any folded election.
+    Event,
+    /// A whole election. `summary`, if present, replaces the event's sentence.
+    Election { steps: usize, summary: Option<LocalizedText>, open: bool },
+    /// One event of the expanded election.
+    Step,
+}
+
+impl EventFeedView {
+    /// The lines to draw: one for each election, followed by its steps if it is the `open` one.
+    pub fn lines(&self, open: Option<Term>) -> Vec<FeedLine> {
+        let sentences: Vec<_> = self.rows.iter().map(|row| (&row.sentence, row.election)).collect();
+
+        let mut lines = Vec::new();
+        for item in fold_elections(&sentences) {
+            if item.lines.len() == 1 {
+                lines.push(self.line(item.main, FeedLineKind::Event));
+                continue;
+            }
+
+            let open = self.rows[item.main].election == open;
+            let kind = FeedLineKind::Election { steps: item.lines.len(), summary: item.summary, open };
+            lines.push(self.line(item.main, kind));
+            if open {
+                lines.extend(item.lines.iter().map(|&index| self.line(index, FeedLineKind::Step)));
+            }
+        }
+        lines
+    }
+
+    fn line(&self, index: usize, kind: FeedLineKind) -> FeedLine {
+        FeedLine { row: Rc::clone(&self.rows[index]), kind }
+    }
+}
+
+/// The feed's previous rows, kept so that only new events need describing.
+#[derive(Debug, Default)]
+pub struct EventFeedCache {
+    key: Option<(u64, EventFilter, Option<EventId>, usize)>,
+    /// The first event that has not been examined yet.
+    next: u64,
+    rows: VecDeque<Rc<FeedEvent>>,
+    /// Whether a heartbeat has arrived since the last row. `None` without a row, or if the trace dropped
+    /// later events before they were examined.
+    heartbeats_after: Option<bool>,
+}
+
+/// Whether an event is the arrival of a heartbeat.
+fn is_heartbeat(event: &Event) -> bool {
+    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else {
+        return false;
+    };
+    matches!(&message.body, MessageBody::AppendEntries { entries, .. } if entries.is_empty())
+}
+
+/// Whether an event contributed to a violation or printed output. The key events always show such an event, on
+/// a line of its own.
+fn is_always_shown(run: &Run, run_store: &RunStore, id: EventId) -> bool {
+    run.violations().iter().any(|violation| violation.events.contains(&id)) || run_store.printed(id).is_some()
+}
+
+impl EventFeedCache {
+    /// Returns the latest rows up to and including event `until`, or up to now.
+    pub fn view(
+        &mut self,
+        run_store: &RunStore,
+        filter: EventFilter,
+        until: Option<EventId>,
+    ) -> EventFeedView {
+        run_store.with_run(|run| self.update(run, run_store, filter, until))
+    }
+
+    fn update(
+        &mut self,
+        run: &Run,
+        run_store: &RunStore,
+        filter: EventFilter,
+        until: Option<EventId>,
+    ) -> EventFeedView {
+        let oldest = run.events().front().map_or(0, |event| event.id.0);
+        let event_count = run.events().back().map_or(0, |event| event.id.0 + 1);
+        let end = until.map_or(event_count, |until| (until.0 + 1).clamp(oldest, event_count));
+
+        // A new violation invalidates the cache too, since it turns routine events into key events.
+        let key = (run_store.generation(), filter, until, run.violations().len());
+        if self.key != Some(key) || end < self.next {
+            *self = EventFeedCache { key: Some(key), next: oldest, ..EventFeedCache::default() };
+        }
+        let new = self.new_rows(run, run_store, filter, self.next.max(oldest)..end);
+
+        // Look for heartbeats after the newest row.
+        if let Some(newest) = new.first() {
+            self.next = newest.event().0 + 1;
+            self.heartbeats_after = Some(false);
+        } else if self.next < oldest || self.rows.is_empty() {
+            self.heartbeats_after = None;
+        }
+        if self.heartbeats_after == Some(false) {
+            let mut later = (self.next..end).filter_map(|id| run.event(EventId(id)));
+            self.heartbeats_after = Some(later.any(|event| is_heartbeat(event)));
+        }
+
+        self.rows.extend(new.into_iter().rev());
+        let surplus = self.rows.len().saturating_sub(ROWS_MAX);
+        self.rows.drain(..surplus);
+        self.next = end;
+
+        EventFeedView {
+            more_before: self.rows.front().is_some_and(|row| row.event().0 > oldest),
+            heartbeats_after: until.is_none() && self.heartbeats_after == Some(true),
+            has_events: event_count > 0,
+            servers: run.world().servers().len() as u8,
+            rows: self.rows.iter().cloned().collect(),
+        }
+    }
+
+    /// Returns the rows for these events, newest first. If it stops at a limit, it also drops the cached
+    /// rows, so that the feed has no gap.
+    fn new_rows(
+        &mut self,
+        run: &Run,
+        run_store: &RunStore,
+        filter: EventFilter,
+        events: std::ops::Range<u64>,
+    ) -> Vec<Rc<FeedEvent>> {
+        let scene = TraceContext::of(run);
+        let candidates = events.rev().filter_map(|id| run.event(EventId(id))).filter(|event| {
+            let is_hidden = filter.story && (is_routine(event) || is_repeated_refusal(event, scene));
+            !is_hidden || is_always_shown(run, run_store, event.id)
+        });
+
+        let mut rows = Vec::new();
+        for (scanned, event) in candidates.enumerate() {
+            if scanned == SCANNED_EVENTS_MAX || rows.len() == ROWS_MAX {
+                self.rows.clear();
+                break;
+            }
+
+            let sentence = sentence(event, scene);
+            let is_exempt = filter.story && is_always_shown(run, run_store, event.id);
+            let event_filter = if is_exempt { filter.toggled_key_events() } else { filter };
+            if !event_filter.passes(&sentence) {
+                continue;
+            }
+
+            let may_fold = filter == EventFilter::STORY && !is_exempt;
+            let election = if may_fold { election_of(event, &sentence) } else { None };
+            let generation = run_store.generation();
+            let printed = run_store.printed(event.id);
+            rows.push(Rc::new(FeedEvent { generation, at_us: event.at_us, sentence, election, printed }));
+        }
+        rows
+    }
+}
+
+/// Whether PreVote or stickiness is on without CheckQuorum, which can stall a cluster (D6.2).
+pub fn can_stall(run_store: &RunStore) -> bool {
+    run_store.with_run(|run| {
+        let options = run.world().options();
+        (options.pre_vote || options.stickiness) && !options.check_quorum
+    })
+}

@@ -1,0 +1,103 @@
+//! The form that starts, lists and stops recurring faults.
+
+use crate::i18n::say;
+use crate::sim::options::numbers::ms;
+use crate::sim::{Action, LinkPreset, ScheduledFault};
+use crate::ui::browser::hooks::clone;
+use crate::ui::commands;
+use crate::ui::labels::{fault_text, schedule_text};
+use crate::ui::state::hooks::{use_run_store, use_view};
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::localized_html::IntoHtml;
+use yew::prelude::*;
+
+/// The faults to choose from.
+fn faults() -> impl Iterator<Item = ScheduledFault> {
+    ScheduledFault::PLAIN.into_iter().chain(LinkPreset::ALL.map(ScheduledFault::Links))
+}
+
+/// The form, and the schedules in force, each with a button that ends it.
+#[component]
+pub fn FaultSchedulesForm() -> Html {
+    let run_store = use_run_store();
+    let running = use_view(RunStore::schedules);
+    let fault = use_state(|| ScheduledFault::Crash);
+    let every = use_state(|| "5000".to_owned());
+    let length = use_state(|| "1000".to_owned());
+
+    let typed =
+        |field: &UseStateHandle<String>| clone!([field], move |event: Event| field.set(value_of(&event)));
+    let choose = clone!([fault], move |event: Event| {
+        let value = value_of(&event);
+        if let Some(chosen) = faults().find(|fault| fault.to_string() == value) {
+            fault.set(chosen);
+        }
+    });
+
+    let onsubmit = on_submit(clone!([run_store, fault = *fault, every, length], move || {
+        let for_good = length.trim().is_empty() || !fault.ends();
+        let length = if for_good { Ok(None) } else { ms(&length).map(Some) };
+        match ms(&every).and_then(|every_us| Ok((every_us, length?))) {
+            Ok((0, _)) => run_store.notify(NoticeKind::Error, say!("panel-schedule-short")),
+            Ok((every_us, for_us)) => {
+                commands::dispatch_action(&run_store, Action::Schedule { fault, every_us, for_us })
+            }
+            Err(why) => run_store.notify(NoticeKind::Error, say!("panel-schedule-bad", why)),
+        }
+    }));
+
+    let sentence = fault_text(*fault).1.to_string();
+    html! {
+        <fieldset class="options">
+            <legend>{ say!("panel-schedules").into_html() }</legend>
+            <form {onsubmit}>
+                <div class="option">
+                    <label><span>{ say!("panel-schedule-fault").into_html() }</span>
+                        <select class="field" name="fault" onchange={choose} aria-description={sentence.clone()}>
+                            { for faults().map(|one| html! {
+                                <option key={one.to_string()} value={one.to_string()} selected={one == *fault}>{ fault_text(one).0.into_html() }</option>
+                            }) }
+                        </select>
+                    </label>
+                    <p>{ sentence }</p>
+                </div>
+                <div class="option">
+                    <label><span>{ say!("panel-schedule-every").into_html() }</span>
+                        <input class="field" type="text" name="every" value={(*every).clone()} onchange={typed(&every)} autocomplete="off" />
+                    </label>
+                    if fault.ends() {
+                        <label><span>{ say!("panel-schedule-length", optional = *fault != ScheduledFault::StallDisk).into_html() }</span>
+                            <input class="field" type="text" name="for" value={(*length).clone()} onchange={typed(&length)} autocomplete="off" />
+                        </label>
+                    }
+                </div>
+                <button type="submit" class="button" data-do="schedule">{ say!("panel-start").into_html() }</button>
+            </form>
+            <ul class="schedules" aria-live="polite">
+                { for running.iter().map(|schedule| {
+                    let (run_store, fault) = (run_store.clone(), schedule.fault);
+                    let stop = move |_: MouseEvent| commands::dispatch_action(&run_store, Action::Schedule { fault, every_us: 0, for_us: None });
+                    html! {
+                        <li key={fault.to_string()}>
+                            <span>{ schedule_text(schedule).into_html() }</span>
+                            <button type="button" class="button small" onclick={stop} aria-label={say!("panel-schedule-stop", schedule = schedule_text(schedule)).to_string()}>{ say!("panel-stop-it").into_html() }</button>
+                        </li>
+                    }
+                }) }
+            </ul>
+        </fieldset>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_fault_has_a_name_of_its_own_and_a_sentence() {
+        let names = crate::collections::Set::from_iter(faults().map(|fault| fault_text(fault).0.to_string()));
+        assert_eq!(names.len(), faults().count());
+        assert!(faults().all(|fault| fault_text(fault).1.to_string().ends_with('.')));
+    }
+}

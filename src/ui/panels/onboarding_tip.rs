@@ -1,0 +1,72 @@
+//! Tips that suggest one thing to try at a time on a first visit. A completed tip is not shown again.
+
+mod source;
+
+use crate::i18n::say;
+use crate::sim::Action;
+use crate::ui::browser::preferences;
+use crate::ui::state::hooks::use_view;
+use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::widgets::localized_html::IntoHtml;
+use source::has_action;
+use yew::prelude::*;
+
+/// A suggestion for a new visitor.
+struct OnboardingStep {
+    /// Selects the tip's text in the catalogue.
+    name: &'static str,
+    /// Whether the visitor has followed the tip.
+    tried: fn(&RunStore) -> bool,
+}
+
+/// The tips in order. Each builds on the state that the previous one leaves.
+const STEPS: [OnboardingStep; 6] = [
+    OnboardingStep { name: "write", tried: source::has_committed },
+    OnboardingStep {
+        name: "crash",
+        tried: |run_store| has_action(run_store, |action| matches!(action, Action::Crash { .. })),
+    },
+    OnboardingStep {
+        name: "partition",
+        tried: |run_store| {
+            has_action(run_store, |action| matches!(action, Action::Partition { .. } | Action::Cut { .. }))
+        },
+    },
+    OnboardingStep { name: "leaders", tried: source::has_several_leaders },
+    OnboardingStep { name: "back", tried: source::went_back },
+    OnboardingStep {
+        name: "why",
+        tried: |run_store| matches!(run_store.selected(), Some(SelectedItem::Question(_))),
+    },
+];
+
+/// The storage key for the number of completed tips.
+const KEY: &str = "invitation";
+
+fn tried() -> usize {
+    preferences::read(KEY).and_then(|text| text.parse().ok()).unwrap_or(0)
+}
+
+/// Skips the completed tips, saves their number, and returns the index of the next.
+fn skip_completed(run_store: &RunStore, tried: &mut usize) -> usize {
+    let more = STEPS.iter().skip(*tried).take_while(|offer| (offer.tried)(run_store)).count();
+    if more > 0 {
+        *tried += more;
+        preferences::write(KEY, &tried.to_string());
+    }
+    *tried
+}
+
+/// Shows the first tip that the visitor has not followed yet.
+#[component]
+pub fn OnboardingTip() -> Html {
+    let count = use_mut_ref(tried);
+    let name = use_view(move |run_store| {
+        let at = skip_completed(run_store, &mut count.borrow_mut());
+        // Playback and manual mode show their own instructions.
+        let busy = run_store.walkthrough().is_some() || run_store.is_manual();
+        STEPS.get(at).filter(|_| !busy).map(|offer| offer.name)
+    });
+    let Some(tip) = *name else { return html! {} };
+    html! { <p class="tip" data-tip={tip}>{ say!("page-tip", tip).into_html() }</p> }
+}

@@ -1,0 +1,288 @@
+//! The dialog that lists the runs saved in the browser, and opens, renames, exports and deletes them.
+
+use crate::i18n::{self, TextArgument, say};
+use crate::timeline::run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
+use crate::timeline::{NAME_MAX, run_list::SavedRunMetadata};
+use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::{dom, files};
+use crate::ui::labels::sentence;
+use crate::ui::runs::saved_runs::indexed_db::{self, RunStorageError};
+use crate::ui::runs::saved_runs::run_list::{self, OpenInTab, RunListEntry};
+use crate::ui::state::hooks::{use_page, use_run_store, use_store};
+use crate::ui::state::page_state::{DialogKind, PageStateChange};
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::widgets::dialog::page_dialog;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::localized_html::IntoHtml;
+use js_sys::{Date, Object, Reflect};
+use std::rc::Rc;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+#[component]
+pub fn RunsDialog() -> Html {
+    let page = use_page();
+    page_dialog(&page, DialogKind::Runs, say!("panel-runs"), html! { <SavedRunsPanel /> })
+}
+
+type LoadedRunList = Option<Result<Rc<Vec<RunListEntry>>, RunStorageError>>;
+
+/// The outcome of the last change to the list.
+#[derive(Default)]
+struct RunListStore {
+    messages: Vec<(NoticeKind, String)>,
+    revision: u32,
+}
+
+/// Shows messages above the list of saved runs, and reloads the list.
+pub fn report(run_store: &RunStore, messages: Vec<(NoticeKind, String)>) {
+    run_store
+        .store::<RunListStore>()
+        .update(|store| *store = RunListStore { messages, revision: store.revision + 1 });
+}
+
+/// The state that the rows of the run list share.
+#[derive(Clone, PartialEq, Properties)]
+struct RunListContext {
+    run_store: RunStore,
+    revision: u32,
+}
+
+impl RunListContext {
+    /// A handler that makes a change, and reports its outcome.
+    fn handle<E: 'static>(&self, change: impl AsyncFn(E) -> Result<(), String> + 'static) -> Callback<E> {
+        let change = Rc::new(change);
+        let run_store = self.run_store.clone();
+        Callback::from(move |event| {
+            spawn_local(clone!([run_store, change], async move {
+                report(
+                    &run_store,
+                    change(event).await.err().map(|why| (NoticeKind::Error, why)).into_iter().collect(),
+                );
+            }));
+        })
+    }
+}
+
+#[component]
+fn SavedRunsPanel() -> Html {
+    let run_store = use_run_store();
+    let outcome = use_store(run_store.store::<RunListStore>());
+    let outcome = outcome.read();
+    let list = RunListContext { run_store: run_store.clone(), revision: outcome.revision };
+    let entries = use_entries(outcome.revision);
+    use_effect_with((), |()| move || report(&run_store, Vec::new()));
+    let pick = |_: MouseEvent| files::open_picker("add-runs");
+
+    html! {
+        <div class="runs">
+            <p class="faint">{ say!("panel-runs-note", unnamed = UNNAMED_MAX, untouched = UNTOUCHED_MAX, megabytes = BYTES_MAX >> 20).into_html() }</p>
+            <div class="group">
+                <button type="button" class="button" data-do="add-runs" onclick={pick} title={say!("panel-runs-add-hint").to_string()}>{ say!("panel-runs-add").into_html() }</button>
+                <UndoDeleteButton ..list.clone() />
+                <input id="add-runs" type="file" multiple=true class="unseen" accept={files::ACCEPTED_TYPES} tabindex="-1" aria-hidden="true" data-opens="" />
+            </div>
+            <div role="status">
+                { for outcome.messages.iter().enumerate().map(|(n, (tone, text))| html! { <p key={n} class={classes!((*tone == NoticeKind::Error).then_some("trouble"))}>{ text }</p> }) }
+            </div>
+            { match &*entries {
+                None => html! { <p>{ say!("panel-runs-loading").into_html() }</p> },
+                Some(Err(trouble)) => html! { <p class="trouble">{ trouble.sentence() }</p> },
+                Some(Ok(all)) => rows(all, &list),
+            } }
+        </div>
+    }
+}
+
+/// Reads the list for each revision, and whenever another tab has changed it.
+#[hook]
+fn use_entries(revision: u32) -> UseStateHandle<LoadedRunList> {
+    let entries = use_state(|| None);
+    let setter = entries.setter();
+    use_effect_with(revision, move |_| {
+        let read = move || {
+            let setter = setter.clone();
+            spawn_local(async move { setter.set(Some(run_list::entries().await.map(Rc::new))) });
+        };
+        read();
+        indexed_db::listen(&Closure::<dyn Fn()>::new(read).into_js_value());
+        || indexed_db::listen(&Closure::<dyn Fn()>::new(|| {}).into_js_value())
+    });
+    entries
+}
+
+fn rows(all: &Rc<Vec<RunListEntry>>, list: &RunListContext) -> Html {
+    let bytes: u64 = all.iter().map(|entry| entry.record.bytes).sum();
+    let titles: Rc<Vec<String>> = Rc::new(all.iter().map(|entry| entry.record.title()).collect());
+    let save_all = list.handle(async |_| run_list::export_all().await);
+
+    // *Delete all* spares the runs that are open in a tab.
+    let unshown: Vec<(String, String)> = all
+        .iter()
+        .filter(|entry| entry.place == OpenInTab::Nowhere)
+        .map(|entry| (entry.id.clone(), entry.record.title()))
+        .collect();
+    let none = unshown.is_empty().then(|| say!("panel-runs-none-to-delete"));
+    let delete_all = list.handle(async move |_| run_list::delete(unshown.clone()).await);
+
+    html! {
+        <>
+        <ul class="plain run-list">
+            { for all.iter().map(|entry| html! {
+                <SavedRunRow key={entry.id.clone()} entry={entry.clone()} titles={Rc::clone(&titles)} list={list.clone()} />
+            }) }
+        </ul>
+        <div class="group">
+            <p class="faint">{ say!("panel-runs-total", count = all.len(), size = size(bytes)).into_html() }</p>
+            <button type="button" class="button small" data-do="save-runs" onclick={save_all} title={say!("panel-runs-save-all-hint").to_string()}>{ say!("panel-runs-save-all").into_html() }</button>
+            { draw_button(say!("panel-runs-delete-all"), say!("panel-runs-delete-all-hint"), none, delete_all) }
+        </div>
+        </>
+    }
+}
+
+fn size(bytes: u64) -> i18n::LocalizedText {
+    match bytes {
+        0..1000 => say!("panel-bytes", bytes),
+        1000..1_000_000 => say!("panel-kilobytes", kilobytes = bytes / 1000),
+        _ => {
+            let megabytes = format!("{}.{}", bytes / 1_000_000, bytes / 100_000 % 10);
+            say!("panel-megabytes", megabytes)
+        }
+    }
+}
+
+/// Formats a Unix time in milliseconds for the browser's locale.
+fn format_date(ms: u64) -> String {
+    let options = Object::new();
+    for (name, value) in [("dateStyle", "medium"), ("timeStyle", "short")] {
+        // If this fails, the date merely has a longer format.
+        let _ = Reflect::set(&options, &name.into(), &value.into());
+    }
+
+    let language = web_sys::window().and_then(|window| window.navigator().language());
+    let date = Date::new(&(ms as f64).into());
+    date.to_locale_string(language.as_deref().unwrap_or("en"), &options).into()
+}
+
+/// Summarises a saved run: its date, duration, servers, actions and branches.
+fn describe_run(record: &SavedRunMetadata) -> String {
+    let mut facts = vec![format_date(record.stored_ms)];
+    facts.push(say!("panel-run-length", length = TextArgument::Time(record.end_us)).into());
+    facts.push(say!("panel-run-servers", count = u32::from(record.servers)).into());
+    if !record.name.is_empty() {
+        facts.push(say!("panel-run-seed", seed = record.seed.clone()).into());
+    }
+    facts.push(say!("panel-run-actions", count = record.actions).into());
+    if record.branches > 1 {
+        facts.push(say!("panel-run-branches", count = record.branches).into());
+    }
+    facts.join(" · ")
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct SavedRunRowProps {
+    entry: RunListEntry,
+    /// The titles of all saved runs, so that a duplicate gets an unused one.
+    titles: Rc<Vec<String>>,
+    list: RunListContext,
+}
+
+#[component]
+fn SavedRunRow(props: &SavedRunRowProps) -> Html {
+    let SavedRunRowProps { entry, titles, list } = props;
+    let (run_store, page) = (use_run_store(), use_page());
+    let RunListEntry { id, record, place, broken } = entry.clone();
+    let title = match &broken {
+        Some(_) if record.name.is_empty() && record.seed.is_empty() => say!("panel-run-unreadable").into(),
+        _ => record.title(),
+    };
+
+    let elsewhere = (place == OpenInTab::Elsewhere).then(|| say!("panel-run-elsewhere"));
+    let here = (place == OpenInTab::Here).then(|| say!("panel-run-here"));
+    let unreadable = broken.is_some().then(|| say!("panel-run-broken"));
+
+    let rename = list
+        .handle(
+            clone!([run_store, id], async move |name: String| run_list::rename(&run_store, &id, &name).await)
+        );
+    let open = list.handle(clone!([id], async move |_| {
+        run_list::open(&run_store, &id)
+            .await
+            .map(|()| page.dispatch(PageStateChange::Close(DialogKind::Runs)))
+    }));
+    let duplicate = list.handle(clone!([id, titles], async move |_| run_list::duplicate(&id, &titles).await));
+    let export = list.handle(clone!([id, title], async move |_| run_list::export(&id, &title).await));
+    let deleted = vec![(id, title.clone())];
+    let delete = list.handle(async move |_| run_list::delete(deleted.clone()).await);
+
+    let (is_here, is_elsewhere) = (here.is_some(), elsewhere.is_some());
+    html! {
+        <li class={classes!("run-row", is_here.then_some("is-here"))}>
+            <div class="group">
+                <input class="field run-name" type="text" value={record.name.clone()} placeholder={title.clone()} maxlength={NAME_MAX.to_string()}
+                    aria-label={say!("panel-run-name", title = title.clone()).to_string()} readonly={is_elsewhere || unreadable.is_some()} onchange={rename.reform(|event: Event| value_of(&event))} autocomplete="off" />
+                if is_here { <span class="run-place">{ say!("panel-run-is-here").into_html() }</span> }
+                if is_elsewhere { <span class="run-place">{ say!("panel-run-is-elsewhere").into_html() }</span> }
+            </div>
+            <p class="run-facts">{ match &broken {
+                Some(why) => format!("{} · {why}", format_date(record.stored_ms)),
+                None => describe_run(&record),
+            } }</p>
+            <div class="group" role="group" aria-label={say!("panel-run-actions-of", title = title.clone()).to_string()}>
+                { draw_button(say!("panel-run-open", copy = is_elsewhere), say!("panel-run-open-hint"), here.clone().or(unreadable.clone()), open) }
+                { draw_button(say!("panel-run-duplicate"), say!("panel-run-duplicate-hint"), unreadable, duplicate) }
+                { draw_button(say!("panel-run-save"), say!("panel-run-save-hint"), None, export) }
+                { draw_button(say!("panel-run-delete"), say!("panel-run-delete-hint"), here.or(elsewhere), delete) }
+            </div>
+        </li>
+    }
+}
+
+/// Draws a button. If `why` is given, the button is disabled and shows that reason.
+fn draw_button(
+    label: i18n::LocalizedText,
+    hint: i18n::LocalizedText,
+    why: Option<i18n::LocalizedText>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let idle = why.is_some();
+    let sentence = why.map_or_else(|| hint.into(), sentence);
+    let onclick = if idle { Callback::noop() } else { onclick };
+    html! {
+        <button type="button" class="button small" aria-disabled={idle.to_string()} title={sentence.clone()}
+            aria-description={sentence} {onclick}>{ label.into_html() }</button>
+    }
+}
+
+/// A button that restores the most recently deleted runs.
+#[component]
+fn UndoDeleteButton(list: &RunListContext) -> Html {
+    let (last, count) = run_list::deleted();
+    let before = use_mut_ref(|| count).replace(count);
+    // The delete button has disappeared with its row, so focus the undo button.
+    let place = use_element(count, move |button| dom::focus((count > before).then_some(button)));
+
+    let [first, ..] = &last[..] else { return Html::default() };
+    let text = say!("panel-run-deleted", title = first.title.clone(), count = last.len());
+    let onclick = list.handle(async move |_| run_list::restore(&last).await);
+    html! {
+        <span class="group run-undo">
+            <span role="status">{ text.into_html() }</span>
+            <button ref={place} type="button" class="button" data-do="undo-delete" {onclick}>{ say!("panel-undo").into_html() }</button>
+        </span>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_size_has_the_unit_that_fits() {
+        let sizes =
+            [999_999, 1_000_000, 12_390_000].map(|bytes| size(bytes).to_string().replace('\u{a0}', " "));
+        assert_eq!(sizes, ["999 kB", "1.0 MB", "12.3 MB"]);
+    }
+}

@@ -1,0 +1,68 @@
+//! Reads the view of the clients' lanes from the run.
+
+use super::{ClientLane, ClientLanesView, RequestBar, RequestStatus};
+use crate::i18n::say;
+use crate::sim::RequestOutcome;
+use crate::ui::labels::{self, clip, outcome_text};
+use crate::ui::state::run_store::RunStore;
+
+/// The maximum number of finished requests that are drawn for a client.
+const BARS_MAX: usize = 16;
+/// The number of latest events that are searched for finished requests.
+const EVENTS_MAX: usize = 20_000;
+
+/// Reads each client's latest requests.
+pub(super) fn view(run_store: &RunStore) -> ClientLanesView {
+    run_store.with_run(|run| {
+        let world = run.world();
+        let mut lanes: Vec<ClientLane> = Vec::new();
+        for client in world.clients() {
+            let mut bars: Vec<RequestBar> = Vec::new();
+            if let Some(call) = &client.call {
+                let request = clip(&call.op.as_typed(), 40);
+                let attempt = call.attempts;
+                let text = match &call.op {
+                    crate::kv::Op::Get { .. } => {
+                        say!("stage-read-waits", request, mode = labels::mode_text(call.mode), attempt)
+                    }
+                    _ => say!("stage-request-waits", request, attempt),
+                };
+                bars.push(RequestBar {
+                    serial: call.serial,
+                    from_us: call.called_us,
+                    to_us: None,
+                    end: RequestStatus::Waiting,
+                    text: text.into(),
+                });
+            }
+
+            let finished = run.events().iter().rev().take(EVENTS_MAX).filter_map(|e| e.finished.as_deref());
+            bars.extend(finished.filter(|f| f.client == client.id).take(BARS_MAX).map(|f| {
+                let end = match f.outcome {
+                    RequestOutcome::Done(_) => RequestStatus::Done,
+                    RequestOutcome::Failed => RequestStatus::Failed,
+                    RequestOutcome::Unknown => RequestStatus::Unknown,
+                };
+                RequestBar {
+                    serial: f.serial,
+                    from_us: f.called_us,
+                    to_us: Some(f.returned_us),
+                    end,
+                    text: format!("{}: {}", clip(&f.op.as_typed(), 40), clip(&outcome_text(&f.outcome), 40)),
+                }
+            }));
+            bars.reverse();
+            lanes.push(ClientLane {
+                id: client.id,
+                session: client.has_session,
+                queued: client.queue.len(),
+                bars,
+            });
+        }
+
+        let first = lanes.iter().filter_map(|lane| lane.bars.first()).map(|bar| bar.from_us).min();
+        // Round the end up to 5 ms, so that a pending request's bar does not re-render after every event.
+        let to_us = (world.now_us() / 5000 + 1) * 5000;
+        ClientLanesView { lanes, sessions: world.options().sessions, from_us: first.unwrap_or(0), to_us }
+    })
+}

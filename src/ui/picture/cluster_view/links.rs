@@ -1,0 +1,94 @@
+//! Draws the network: links between servers, partition lines, and leadership transfers.
+
+use super::view::{ClusterView, LinkView};
+use crate::i18n::say;
+use crate::raft::ServerId;
+use crate::sim::Endpoint;
+use crate::ui::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, ClusterPositions};
+use crate::ui::state::page_state::ServerArrangement;
+use crate::ui::widgets::localized_html::IntoHtml;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LinkLayerProps {
+    pub links: Vec<LinkView>,
+    pub places: ClusterPositions,
+    pub geometry: ClusterGeometry,
+    /// Called when the user clicks a link.
+    pub on_link: Callback<(ServerId, ServerId)>,
+}
+
+/// All links. A cut link has a mark, unless a partition line already shows the cut.
+#[component]
+pub fn LinkLayer(props: &LinkLayerProps) -> Html {
+    html! {
+        <g class="links">
+            { for props.links.iter().map(|link| draw_link(props, link)) }
+            <g key="walls">{ for props.places.walls.iter().map(|at| draw_wall(*at, props.geometry)) }</g>
+        </g>
+    }
+}
+
+fn draw_wall(at: BezierPath, geometry: ClusterGeometry) -> Html {
+    html! {
+        <g class="wall">
+            <path d={at.path()} />
+            if geometry.arrangement == ServerArrangement::Ring {
+                <text transform={at.from.moved(0.0, -10.0).translate()}>{ say!("stage-partition").into_html() }</text>
+            }
+        </g>
+    }
+}
+
+fn draw_link(props: &LinkLayerProps, link: &LinkView) -> Html {
+    let ends = (link.a, link.b);
+    let way = |from, to| props.geometry.link(&props.places, Endpoint::Server(from), Endpoint::Server(to));
+    let onclick = props.on_link.reform(move |_: MouseEvent| ends);
+    let state = match (link.cut_ab, link.cut_ba) {
+        _ if link.walled => "walled",
+        (false, false) if link.used => "open",
+        (false, false) => "idle",
+        (true, true) => "cut",
+        _ => "half",
+    };
+    let name = format!("{}-{}", link.a, link.b);
+    let path = way(link.a, link.b).path();
+    html! {
+        <g key={name.clone()} class={classes!("link-group", link.selected.then_some("selected"))} data-link={name} {onclick}>
+            <path class="link-hit" d={path.clone()} />
+            <path class={classes!("link", state)} d={path} />
+            if link.cut_ab && !link.walled { { draw_cut_mark(way(link.a, link.b), link.cut_ba) } }
+            if link.cut_ba && !link.cut_ab { { draw_cut_mark(way(link.b, link.a), false) } }
+        </g>
+    }
+}
+
+/// A ✕ on a cut link. If only one direction is cut, an arrow shows which.
+fn draw_cut_mark(way: BezierPath, both: bool) -> Html {
+    html! {
+        <g class="cut-mark" transform={way.at(if both { 0.45 } else { 0.62 }).translate()}>
+            if !both {
+                <path class="cut-arrow" d="M-34 0h20m-7-6 7 6-7 6" transform={format!("rotate({:.1})", way.angle().to_degrees())} />
+            }
+            <circle r={CUT_MARK.to_string()} />
+            <path d="M-5-5 5 5M5-5-5 5" />
+        </g>
+    }
+}
+
+/// Draws an arrow from each leader that is transferring its leadership to the target.
+pub fn draw_transfers(view: &ClusterView) -> Html {
+    let arrows = view.servers.iter().filter_map(|server| Some((server.id, server.transfer_target?)));
+    html! {
+        { for arrows.map(|(from, to)| {
+            let way = view.geometry.message_path(&view.places, Endpoint::Server(from), Endpoint::Server(to));
+            let turn = BezierPath::straight(way.via, way.to).angle().to_degrees();
+            html! {
+                <g key={from.number()} class="handing">
+                    <path class="handing-line" d={way.path()} />
+                    <path d="M-14-8 0 0-14 8" transform={format!("{} rotate({turn:.1})", way.to.translate())} />
+                </g>
+            }
+        }) }
+    }
+}

@@ -1,0 +1,302 @@
+//! The cluster view: servers in a ring or in rows, their clients, and the messages between them.
+
+mod animation;
+mod avoid_overlap;
+mod canvas;
+mod client;
+mod context_menu;
+mod drag;
+mod inbox;
+pub mod legend;
+mod links;
+mod message;
+mod message_position;
+pub mod server;
+pub mod server_shapes;
+pub mod source;
+mod sprites;
+pub mod view;
+
+use crate::i18n::{LocalizedText, say};
+use crate::raft::{ServerId, ServerSet};
+use crate::sim::{Action, PacketName};
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::preferences::reduced_motion;
+use crate::ui::browser::resize_observer::ResizeListener;
+use crate::ui::commands;
+use crate::ui::picture::geometry::{BezierPath, ClusterLayout, LabelPlacement, ViewPoint};
+use crate::ui::picture::lesson_layers::LessonLayers;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view_of};
+use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::run_store::{RunStore, SelectedItem};
+use crate::ui::widgets::localized_html::IntoHtml;
+use animation::ClusterAnimator;
+use context_menu::{ContextMenu, ContextMenuTarget};
+use drag::ServerDrag;
+use inbox::Inboxes;
+use links::LinkLayer;
+use message::{MessageDirection, MessageDrawing};
+use server::ServerGlyph;
+use std::rc::Rc;
+use view::{ClusterView, PacketView};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A click this near to a server's edge does not clear the selection, in SVG units.
+const SERVER_CLICK_MARGIN: f64 = 24.0;
+/// The value of `MouseEvent.button` for the left button, or a finger.
+const PRIMARY_BUTTON: i16 = 0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ClusterPanelProps {
+    pub layout: ClusterLayout,
+    /// Whether to show every disk write.
+    pub detailed: bool,
+    #[prop_or_default]
+    pub layers: Option<Rc<LessonLayers>>,
+}
+
+/// Draws the cluster, and lets the user select servers, links and messages, or drag servers into a partition.
+#[component]
+pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
+    let run_store = use_run_store();
+    let page = use_page();
+    let view = use_view_of(run_store.clone(), props.clone(), source::read_cluster);
+    let geometry = view.geometry;
+    let room = props.layout.room;
+    let painter = use_mut_ref(ClusterAnimator::default);
+    let drag = use_state(|| None::<ServerDrag>);
+
+    // Subscribing again after a change of theme triggers a frame in the new colours.
+    let attach = clone!([painter, run_store], move |root: Element| {
+        painter.borrow_mut().fit();
+        let frames = run_store.on_frame(clone!([painter, run_store], move |moment| {
+            if let Ok(mut painter) = painter.try_borrow_mut() {
+                painter.paint(&run_store, moment);
+            }
+        }));
+        let resized = ResizeListener::watch(&root, move || {
+            if let Ok(mut painter) = painter.try_borrow_mut() {
+                painter.fit();
+                painter.paint(&run_store, run_store.current_frame());
+            }
+        });
+        (frames, resized)
+    });
+    let root = use_element((run_store.clone(), page.theme), attach);
+
+    // Rendering may have replaced the animated elements, so find them again.
+    let repaint = clone!([painter, run_store, root, view], move |_: &_| {
+        if let (Some(root), Ok(mut painter)) = (root.cast::<Element>(), painter.try_borrow_mut()) {
+            painter.set_view(&root, view, reduced_motion());
+            painter.paint(&run_store, run_store.current_frame());
+        }
+    });
+    use_effect_with((Rc::clone(&view), *drag), repaint);
+
+    let choose =
+        use_callback((run_store.clone(), page.clone()), |id: ServerId, (run_store, page)| {
+            match page.partition {
+                Some(_) => page.dispatch(PageStateChange::Toggle(id)),
+                None => run_store.select(Some(SelectedItem::Server(id))),
+            }
+        });
+    let on_packet = use_callback((run_store.clone(), page.tools), |name: PacketName, (run_store, tools)| {
+        // Pause, or the message would arrive before the user has read the toolbar beside it.
+        if !tools {
+            run_store.pause();
+        }
+        run_store.select(Some(SelectedItem::Message(name)));
+    });
+    let on_link = use_select(&run_store, |(a, b)| SelectedItem::Link(a, b));
+    let on_client = use_select(&run_store, SelectedItem::Client);
+
+    let on_down = {
+        let drag = drag.setter();
+        let root = root.clone();
+        use_callback(geometry, move |(id, event): (ServerId, PointerEvent), geometry| {
+            if event.button() == PRIMARY_BUTTON {
+                drag.set(ServerDrag::begin(id, &event, &root, *geometry));
+            }
+        })
+    };
+    let onpointermove = clone!([drag, root], move |event: PointerEvent| {
+        if let Some(moved) = drag.and_then(|current| current.moved(&event, &root, geometry)) {
+            drag.set(Some(moved));
+        }
+    });
+    let onpointerup = clone!([drag, view, run_store, choose], move |_: PointerEvent| {
+        let Some(current) = *drag else { return };
+        drag.set(None);
+        if !current.is_drag() {
+            choose.emit(current.id);
+        } else if let Some(groups) = current.groups(&view) {
+            let action = if groups.len() > 1 { Action::Partition { groups } } else { Action::Heal };
+            if commands::refusal(&run_store, &action).is_none() {
+                commands::dispatch_action(&run_store, action);
+            }
+        }
+    });
+    let onpointercancel = clone!([drag], move |_: PointerEvent| drag.set(None));
+
+    // Find messages by position, since they may be on the canvas or overlap. A server takes precedence over a
+    // passing message.
+    let onclick = clone!([painter, run_store, root, on_packet, view], move |event: MouseEvent| {
+        // A click from the keyboard or a screen reader has no position.
+        if event.detail() == 0 || dom::closest(&event, ".server").is_some() {
+            return;
+        }
+        let Some(at) = drag::pointer_position(&event, &root, geometry) else { return };
+
+        let picked = painter.borrow().messages_at(at, run_store.view_us()).pick(1);
+        if let Some(name) = picked {
+            on_packet.emit(name);
+        } else if event.target() == root.get().map(Into::into) && !is_near_server(&view, at) {
+            run_store.select(None);
+        }
+    });
+
+    let menu = use_state(|| None::<(ContextMenuTarget, (i32, i32), u32)>);
+    let oncontextmenu = clone!([painter, run_store, root, menu], move |event: MouseEvent| {
+        let at = drag::pointer_position(&event, &root, geometry);
+        let message = at.and_then(|at| painter.borrow().messages_at(at, run_store.view_us()).pick(0));
+        let Some(target) = message.map(ContextMenuTarget::Message).or_else(|| ContextMenuTarget::at(&event))
+        else {
+            return;
+        };
+        event.prevent_default();
+        let count = menu.map_or(0, |(_, _, count)| count + 1);
+        menu.set(Some((target, (event.client_x(), event.client_y()), count)));
+    });
+
+    let moving = (*drag).filter(ServerDrag::is_drag);
+    let hint = hint(&view, moving.as_ref(), page.partition);
+    let classes = classes!("stage", view.flow.then_some("flowing"));
+
+    html! {
+        <section class="stage-panel" aria-label={say!("stage-title").to_string()}>
+            <svg ref={root} class={classes} width={room.width.to_string()} height={room.height.to_string()} role="group" aria-label={say!("stage-cluster").to_string()}
+                viewBox={format!("0 0 {} {}", geometry.width, geometry.height)} font-size={geometry.font_size.to_string()}
+                {onpointermove} {onpointerup} {onpointercancel} {onclick} {oncontextmenu}>
+                <LinkLayer links={view.links.clone()} places={view.places.clone()} {geometry} {on_link} />
+                { client::draw_clients(&view, &on_client) }
+                { links::draw_transfers(&view) }
+                <g class="servers">
+                    { for view.servers.iter().map(|server| html! {
+                        <ServerGlyph key={server.id.number()} server={server.clone()} {geometry}
+                            dragged={moving.filter(|drag| drag.id == server.id).map(|drag| drag.at)}
+                            side={page.partition.map(|set| if set.contains(server.id) { 'B' } else { 'A' })}
+                            places={view.places.servers.clone()} on_down={on_down.clone()} on_choose={choose.clone()} />
+                    }) }
+                </g>
+                <g class="packets">{ for view.packets.iter().map(|packet| html! {
+                    <PacketGlyph key={packet_key(packet.name)} packet={packet.clone()} scale={geometry.message_scale()} run_store={run_store.clone()} on_packet={on_packet.clone()}
+                        way={geometry.message_path(&view.places, packet.name.from, packet.name.to)} />
+                }) }</g>
+                <g class="samples" display="none"></g>
+            </svg>
+            <canvas class="flying" aria-hidden="true"></canvas>
+            if geometry.has_inboxes { <Inboxes {geometry} {room} places={view.places.clone()} layers={props.layers.clone()} /> }
+            if let Some(wanted) = *menu { <ContextMenu {wanted} /> }
+            if let Some(hint) = hint { <p class="stage-hint">{ hint.into_html() }</p> }
+            if view.more > 0 {
+                <p class="stage-more">{ say!("stage-more-messages", count = view.more).into_html() }</p>
+            }
+        </section>
+    }
+}
+
+/// Returns whether a click at this point belongs to a server. The event's target cannot show that, since the SVG
+/// captures the pointer for a drag.
+fn is_near_server(view: &ClusterView, at: ViewPoint) -> bool {
+    view.places
+        .servers
+        .iter()
+        .any(|server| server.distance(at) < view.geometry.radius() + SERVER_CLICK_MARGIN)
+}
+
+/// Returns a callback that selects its argument.
+#[hook]
+fn use_select<T: 'static>(run_store: &RunStore, selected: fn(T) -> SelectedItem) -> Callback<T> {
+    use_callback(run_store.clone(), move |value: T, run_store| run_store.select(Some(selected(value))))
+}
+
+/// Returns a Yew key that is unique among the messages in flight.
+fn packet_key(name: PacketName) -> u64 {
+    let link = u64::from(name.from.code()) << 4 | u64::from(name.to.code());
+    name.sent_us << 20 ^ link << 12 ^ u64::from(name.k) << 4 ^ u64::from(name.copy)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PacketGlyphProps {
+    packet: PacketView,
+    scale: f64,
+    way: BezierPath,
+    run_store: RunStore,
+    on_packet: Callback<PacketName>,
+}
+
+/// A stationary message, as an SVG element.
+#[component]
+fn PacketGlyph(props: &PacketGlyphProps) -> Html {
+    let PacketGlyphProps { packet, way, run_store, on_packet, .. } = props;
+    let message_position::MessagePose { at, scale, opacity } =
+        message_position::pose(packet, *way, packet.stopped_at.unwrap_or_default(), false);
+    let picture = MessageDrawing::new(&packet.glyph, MessageDirection::of(*way));
+    // Keep a long label from crossing the view's left edge.
+    let at = ViewPoint { x: at.x.max(picture.half_width() * props.scale), ..at };
+
+    let name = packet.name;
+    // Handle only a screen reader's clicks, which have no position. The cluster view handles all others.
+    let onclick = clone!([on_packet], move |event: MouseEvent| {
+        if event.detail() == 0 {
+            on_packet.emit(name);
+        }
+    });
+    let class = classes!(
+        "packet",
+        packet.selected.then_some("selected"),
+        packet.held.then_some("held"),
+        packet.doomed.then_some("doomed")
+    );
+
+    html! {
+        <g {class} data-message={name.to_string()} role="button" tabindex="-1" opacity={format!("{opacity:.2}")}
+            transform={format!("{} scale({:.2})", at.translate(), scale * props.scale)}
+            aria-label={source::packet_label(run_store, name)} {onclick}>
+            <circle class="packet-hit" r="16" />
+            if packet.held { <path class="held-bars" d="M-4-26v9M4-26v9" /> }
+            { picture.into_svg() }
+        </g>
+    }
+}
+
+/// Returns the hint for a drag, a partition being chosen, joint consensus or fast playback, if one applies.
+fn hint(
+    view: &ClusterView,
+    drag: Option<&ServerDrag>,
+    partition: Option<ServerSet>,
+) -> Option<LocalizedText> {
+    if let Some(drag) = drag
+        && view.servers.len() > 1
+    {
+        return Some(drag.sentence(view));
+    }
+    if let Some(set) = partition {
+        return Some(if set.is_empty() {
+            say!("stage-hint-sides")
+        } else {
+            say!("stage-hint-side-b", servers = set)
+        });
+    }
+
+    // In a small picture, a permanent hint would cover the last row.
+    if view.geometry.labels() == LabelPlacement::Corner {
+        return None;
+    }
+    if view.joint {
+        return Some(say!("stage-hint-joint"));
+    }
+    view.flow.then(|| say!("stage-hint-flow"))
+}

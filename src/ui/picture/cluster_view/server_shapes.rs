@@ -1,0 +1,82 @@
+//! The SVG shapes of a server: its disc, a leader's crown, a candidate's votes, and other marks.
+
+use super::view::{ServerView, VoteStatus};
+use crate::i18n::say;
+use crate::raft::RoleName;
+use crate::ui::labels::term_class;
+use crate::ui::picture::geometry::ViewPoint;
+use crate::ui::state::run_store::membership::MembershipStatus;
+use crate::ui::widgets::localized_html::IntoHtml;
+use yew::prelude::*;
+
+/// Draws a server's disc and name around the origin. `look` holds additional CSS classes.
+pub fn disc(name: String, up: bool, leads: bool, look: Classes) -> Html {
+    let state = if leads { Some("leads") } else { (!up).then_some("down") };
+    let long = (name.chars().count() > 3).then_some("long");
+    html! {
+        <>
+            <circle class={classes!("body", state, look)} r="36" />
+            if !up { <path class="cross" d="M-25 25 25-25" /> }
+            if leads { <path class="crown" d="M-11-9-13-23l7 6 6-9 6 9 7-6-2 14z" /> }
+            <text class={classes!("body-letter", state, long)} y={if leads { "16" } else { "7.5" }}>{ name }</text>
+        </>
+    }
+}
+
+/// A server with its marks, around the origin.
+pub fn body(server: &ServerView) -> Html {
+    let role = match server.role {
+        None => Some("unknown"),
+        Some(RoleName::Candidate) if server.up => Some("candidate"),
+        Some(RoleName::PreCandidate) if server.up => Some("pre"),
+        _ => None,
+    };
+    let member = match server.member {
+        MembershipStatus::Learner => Some("learner"),
+        MembershipStatus::Outside | MembershipStatus::Retired => Some("outside"),
+        _ => None,
+    };
+    let look = classes!(role, member, server.term.map(term_class), server.paused.then_some("paused"));
+    html! {
+        <>
+            { disc(server.name(), server.up, server.up && server.role == Some(RoleName::Leader), look) }
+            { votes(server) }
+            if let Some(part) = server.snapshot { { snapshot(part) } }
+            if server.paused {
+                <g class="bars" transform="translate(-32 -28)">
+                    <circle r="14" />
+                    <rect x="-6" y="-7" width="4" height="14" />
+                    <rect x="2" y="-7" width="4" height="14" />
+                </g>
+            }
+        </>
+    }
+}
+
+/// Draws the progress of an incoming snapshot as a box that fills.
+fn snapshot(part: f64) -> Html {
+    let full = 22.0 * part.clamp(0.0, 1.0);
+    html! {
+        <g class="receives" transform="translate(38 -38)">
+            <title>{ say!("stage-receives-snapshot").into_html() }</title>
+            <rect class="receives-box" x="-13" y="-13" width="26" height="26" />
+            <rect class="receives-full" x="-11" y={format!("{:.1}", 11.0 - full)} width="22" height={format!("{full:.1}")} />
+        </g>
+    }
+}
+
+/// One mark for each voter, in an arc above the candidate.
+fn votes(server: &ServerView) -> Html {
+    let middle = (server.votes.len() as f64 - 1.0) / 2.0;
+    let marks = server.votes.iter().enumerate().map(|(n, &(voter, vote))| {
+        let turn = (n as f64 - middle) * 0.31;
+        let at = ViewPoint { x: 47.0 * f64::sin(turn), y: -47.0 * f64::cos(turn) };
+        let mark = match vote {
+            VoteStatus::Granted => html! { <circle class="vote have" r="5.5" /> },
+            VoteStatus::Pending => html! { <circle class="vote coming" r="5" /> },
+            VoteStatus::Refused => html! { <path class="vote no" d="M-4-4 4 4M4-4-4 4" /> },
+        };
+        html! { <g key={voter.number()} transform={at.translate()}>{ mark }</g> }
+    });
+    html! { <g class="votes">{ for marks }</g> }
+}

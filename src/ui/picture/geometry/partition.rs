@@ -1,0 +1,137 @@
+//! Positions the servers during a network partition: each side in its own group, with a line (a wall) between
+//! the sides.
+
+use super::{BOTTOM_MARGIN, BezierPath, ClusterGeometry, SIDE_MARGIN, TOP_MARGIN, ViewPoint};
+use crate::collections::by_key;
+use crate::raft::{ServerId, ServerSet};
+use crate::timeline::tape::RecordedCuts;
+use crate::ui::state::page_state::ServerArrangement;
+
+/// The minimum distance between two servers' centres, so that neither covers the other's term.
+pub(super) const SERVER_DISTANCE_MIN: f64 = 104.0;
+/// The distance from a partition line to the centre of the nearest server.
+const WALL_CLEARANCE: f64 = 90.0;
+
+/// The groups of servers between which no message passes in either direction, in the order of their first servers.
+#[must_use]
+pub fn groups(servers: u8, cuts: &RecordedCuts) -> Vec<ServerSet> {
+    let linked = |a: ServerId, b: ServerId| !cuts[a.slot()].contains(b) || !cuts[b.slot()].contains(a);
+    let mut rest = ServerSet::first(servers);
+    let mut groups = Vec::new();
+    while !rest.is_empty() {
+        let mut group = ServerSet::EMPTY;
+        while let Some(next) =
+            rest.iter().find(|id| group.is_empty() || group.iter().any(|member| linked(member, *id)))
+        {
+            group.insert(next);
+            rest.remove(next);
+        }
+        groups.push(group);
+    }
+    groups
+}
+
+/// Returns the order of the rows from the top, in which each side of a partition stays together.
+#[must_use]
+pub fn row_order(servers: u8, cuts: &RecordedCuts) -> Vec<ServerId> {
+    groups(servers, cuts).into_iter().flat_map(|group| group.iter()).collect()
+}
+
+/// Returns the positions of the servers and the partition lines. `None` if there is no partition, or if its
+/// sides don't fit next to each other.
+pub(super) fn place_partition(
+    geometry: &ClusterGeometry,
+    cuts: &RecordedCuts,
+) -> Option<(Vec<ViewPoint>, Vec<BezierPath>)> {
+    let groups = groups(geometry.servers, cuts);
+    match geometry.arrangement {
+        _ if groups.len() < 2 => None,
+        ServerArrangement::Ring => (2..=4).find_map(|column| side_by_side(geometry, groups.clone(), column)),
+        ServerArrangement::Rows => Some(one_below_the_other(geometry, &groups)),
+    }
+}
+
+fn one_below_the_other(
+    geometry: &ClusterGeometry,
+    groups: &[ServerSet],
+) -> (Vec<ViewPoint>, Vec<BezierPath>) {
+    let mut places = vec![ViewPoint::default(); usize::from(geometry.servers)];
+    let mut walls = Vec::new();
+    let mut row = 0;
+    for group in groups {
+        if row > 0 {
+            let size = geometry.rows;
+            let y = size.top(row) - ((size.pitch - size.cell) / 2.0).min(8.0);
+            // Extend the line across the logs. Four times this view's width exceeds the picture's, which
+            // clips the rest.
+            walls.push(BezierPath::straight(
+                ViewPoint { x: 8.0, y },
+                ViewPoint { x: 4.0 * geometry.width, y },
+            ));
+        }
+        for id in group.iter() {
+            places[id.slot()] = geometry.in_row(row);
+            row += 1;
+        }
+    }
+    (places, walls)
+}
+
+/// Places the sides of a partition next to each other, in their left-to-right order on the ring. A side of up
+/// to `column` servers forms a column, and a larger one an ellipse.
+fn side_by_side(
+    geometry: &ClusterGeometry,
+    groups: Vec<ServerSet>,
+    column: u32,
+) -> Option<(Vec<ViewPoint>, Vec<BezierPath>)> {
+    let mean_x = |group: &ServerSet| {
+        (group.iter().map(|id| geometry.home(id).x).sum::<f64>() / f64::from(group.len())).round() as i64
+    };
+    let groups = by_key(groups, mean_x);
+
+    let share = |group: &ServerSet| if group.len() > column { f64::from(group.len()) } else { 0.0 };
+    let shares = groups.iter().map(share).sum::<f64>();
+    let gaps = (groups.len() - 1) as f64;
+    let inner =
+        (geometry.width - 2.0 * SIDE_MARGIN - 40.0).max(geometry.width.min(520.0) - 2.0 * SIDE_MARGIN);
+    let per_share = ((inner - 2.0 * WALL_CLEARANCE * gaps) / shares.max(1.0)).min(70.0);
+    let gap = ((inner - per_share * shares) / gaps).min(3.0 * WALL_CLEARANCE);
+
+    let mut left = (geometry.width - per_share * shares - gap * gaps) / 2.0;
+    let mut places = vec![ViewPoint::default(); usize::from(geometry.servers)];
+    let mut walls = Vec::new();
+    for (n, group) in groups.iter().enumerate() {
+        if n > 0 {
+            let x = left - gap / 2.0;
+            walls.push(BezierPath::straight(
+                ViewPoint { x, y: 34.0 },
+                ViewPoint { x, y: geometry.height - 24.0 },
+            ));
+        }
+        let width = per_share * share(group);
+        for (id, at) in group.iter().zip(in_unit_square(group.len() as usize, group.len() <= column)) {
+            let height =
+                (geometry.height - TOP_MARGIN - BOTTOM_MARGIN).min(80.0 * f64::from(group.len()) + 60.0);
+            let top = (geometry.height + TOP_MARGIN - BOTTOM_MARGIN - height) / 2.0;
+            places[id.slot()] = ViewPoint { x: left + at.x * width, y: top + at.y * height };
+        }
+        left += width + gap;
+    }
+
+    let is_clear =
+        |n: usize| places[..n].iter().all(|other| other.distance(places[n]) >= SERVER_DISTANCE_MIN);
+    (per_share >= 0.0 && (0..places.len()).all(is_clear)).then_some((places, walls))
+}
+
+/// Returns `count` points in a column or on a regular polygon, stretched to fill the unit square.
+fn in_unit_square(count: usize, in_column: bool) -> Vec<ViewPoint> {
+    if in_column {
+        let y = |n: usize| if count == 1 { 0.5 } else { n as f64 / (count - 1) as f64 };
+        return (0..count).map(|n| ViewPoint { x: 0.5, y: y(n) }).collect();
+    }
+
+    let corners: Vec<ViewPoint> = (0..count).map(|n| ClusterGeometry::on_circle(n, count)).collect();
+    let (right, bottom) = corners.iter().fold((0.1, -1.0), |(x, y), at| (at.x.max(x), at.y.max(y)));
+    let fit = |at: &ViewPoint| ViewPoint { x: 0.5 + at.x / right / 2.0, y: (at.y + 1.0) / (bottom + 1.0) };
+    corners.iter().map(fit).collect()
+}

@@ -1,0 +1,185 @@
+//! The floating toolbar next to the selected server, message or log entry.
+
+use crate::i18n::say;
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::clone;
+use crate::ui::commands::{self, CommandButton, CommandTarget, CommandTargetKind};
+use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::state::page_state::PageStateChange;
+use crate::ui::state::run_store::SelectedItem;
+use crate::ui::widgets::localized_html::IntoHtml;
+use gloo_timers::callback::Timeout;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The time after which a server has finished moving (`--move` in the style sheet), in real milliseconds.
+const MOVED_MS: u32 = 350;
+/// The space between the toolbar and the edge of the picture, in CSS pixels.
+const MARGIN: f64 = 4.0;
+
+/// A rectangle in the window, in CSS pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct WindowRect {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
+}
+
+impl WindowRect {
+    fn of(element: &Element) -> WindowRect {
+        let rect = element.get_bounding_client_rect();
+        WindowRect { left: rect.left(), top: rect.top(), right: rect.right(), bottom: rect.bottom() }
+    }
+
+    /// Returns the area of the intersection with `other`.
+    fn overlap(self, other: WindowRect) -> f64 {
+        let across = self.right.min(other.right) - self.left.max(other.left);
+        let down = self.bottom.min(other.bottom) - self.top.max(other.top);
+        across.max(0.0) * down.max(0.0)
+    }
+}
+
+/// Chooses a position next to `server` and inside the picture, where the toolbar covers the least of `taken`.
+fn choose_position(
+    (width, height): (f64, f64),
+    server: WindowRect,
+    stage: WindowRect,
+    taken: &[WindowRect],
+) -> Option<WindowRect> {
+    let at = |left: f64, top: f64| {
+        let left = left.min(stage.right - MARGIN - width).max(stage.left + MARGIN);
+        let top = top.min(stage.bottom - MARGIN - height).max(stage.top + MARGIN);
+        WindowRect { left, top, right: left + width, bottom: top + height }
+    };
+
+    // Messages travel inside the ring of servers, so try the outside first.
+    let is_high = server.top + server.bottom < stage.top + stage.bottom;
+    let above = server.top - height;
+    let below = server.bottom;
+    let (first, last) = if is_high { (above, below) } else { (below, above) };
+    // Try the middle of each side of the server, and then the ends of each side.
+    let places = [0.5, 0.0, 1.0].into_iter().flat_map(|part| {
+        let left = server.left + part * (server.right - server.left - width);
+        let top = server.top + part * (server.bottom - server.top - height);
+        [at(left, first), at(server.left - width, top), at(server.right, top), at(left, last)]
+    });
+
+    // Round down to whole pixels, so that rectangles which only touch do not count.
+    let covers = |row: &WindowRect, all: &[WindowRect]| {
+        all.iter().map(|other| row.overlap(*other)).sum::<f64>() as u32
+    };
+    places.min_by_key(|row| (covers(row, &[server]), covers(row, taken)))
+}
+
+/// Moves the toolbar next to the selected element. A moving message has no DOM element, so its toolbar goes
+/// to a corner.
+fn move_to_selection(row: &HtmlElement) -> Option<()> {
+    let picture = row.parent_element()?;
+    let rects = |selector| dom::find_all(&picture, selector).iter().map(WindowRect::of).collect::<Vec<_>>();
+    let own = WindowRect::of(row);
+    let stage = WindowRect::of(&picture);
+    let corner = WindowRect { right: stage.left, top: stage.bottom, ..stage };
+    let selected =
+        rects(":is(.server, .packet, .mail, .mail-more, .cell).selected").first().copied().unwrap_or(corner);
+
+    let taken = rects(".server, .packet, .mail, .cell, .client > g, .log-note");
+    let at = choose_position((own.right - own.left, own.bottom - own.top), selected, stage, &taken)?;
+    let (x, y) = (at.left - stage.left, at.top - stage.top);
+    row.style().set_property("translate", &format!("{x:.0}px {y:.0}px")).ok()
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct SelectionToolbarProps {
+    /// Whether the details panel is open. It has the same actions, so the keyboard and screen readers skip
+    /// the toolbar.
+    pub has_details: bool,
+    /// Whether the toolbar may have a button that opens the details panel.
+    pub offers_details: bool,
+}
+
+/// The toolbar with the actions for the current selection.
+#[component]
+pub fn SelectionToolbar(props: &SelectionToolbarProps) -> Html {
+    let run_store = use_run_store();
+    let page = use_page();
+    let row = use_node_ref();
+    let has_details = props.has_details;
+    // Render again after each change of the run, since the selected element may have moved.
+    let view = use_view(|run_store| run_store.selected().map(|selected| (selected, run_store.revision())));
+    let selected = view.map(|(selected, _)| selected);
+
+    let used = use_state_eq(|| None::<SelectedItem>);
+    use_effect_with((row.clone(), used.setter(), selected), move |(row, used, _)| {
+        used.set(None);
+        focus_if_chosen_by_key(row.cast().filter(|_| !has_details));
+    });
+
+    let follow = clone!([row], move || _ = row.cast().and_then(|row| move_to_selection(&row)));
+    use_effect(move || {
+        follow();
+        let again = selected.map(|_| Timeout::new(MOVED_MS, follow));
+        move || drop(again)
+    });
+
+    let (kind, on) = match selected.filter(|_| page.partition.is_none() && *used != selected) {
+        Some(SelectedItem::Server(id)) => (CommandTargetKind::Server, CommandTarget::Server(id)),
+        Some(SelectedItem::Message(name)) => (CommandTargetKind::Message, CommandTarget::Message(name)),
+        Some(SelectedItem::Entry(..)) if !has_details && props.offers_details => {
+            (CommandTargetKind::All, CommandTarget::All)
+        }
+        _ => return html! {},
+    };
+
+    // Hide the toolbar after use, since it would cover the action's effect.
+    let onclick = move |_: MouseEvent| if has_details { used.set(selected) } else { run_store.select(None) };
+    let details = move |event: MouseEvent| {
+        event.stop_propagation();
+        page.dispatch(PageStateChange::Details(true));
+    };
+    let more = if kind == CommandTargetKind::All { say!("stage-why-entry") } else { say!("stage-details") };
+    let onmousedown = |event: MouseEvent| event.prevent_default();
+
+    html! {
+        <div ref={row} class="beside-actions" role="toolbar" aria-label={say!("stage-actions").to_string()} aria-hidden={has_details.then_some("true")} {onclick} {onmousedown}>
+            { for commands::all().filter(|act| act.is_quick_action && act.target_kind == kind).map(|act| html! {
+                <CommandButton key={act.name} {act} {on} skips_tab={has_details} />
+            }) }
+            if !has_details && props.offers_details { <button key="details" type="button" class="button" data-do="details" onclick={details}>{ more.into_html() }</button> }
+        </div>
+    }
+}
+
+/// Moves the focus to the toolbar if the server was selected with the keyboard.
+fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
+    let row = row?;
+    row.parent_element()?.query_selector(".server:focus-visible").ok()??;
+    dom::find::<HtmlElement>(&row, "button")?.focus().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STAGE: WindowRect = WindowRect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
+
+    fn server(left: f64, top: f64) -> WindowRect {
+        WindowRect { left, top, right: left + 100.0, bottom: top + 100.0 }
+    }
+
+    #[test]
+    fn the_row_goes_outside_the_ring_unless_the_edge_or_something_else_is_in_the_way() {
+        let table = [
+            (server(400.0, 100.0), vec![], (350.0, 70.0)),
+            (server(400.0, 300.0), vec![], (350.0, 400.0)),
+            (server(900.0, 100.0), vec![], (796.0, 70.0)),
+            (server(400.0, 0.0), vec![], (200.0, 35.0)),
+            (server(400.0, 0.0), vec![server(150.0, 0.0)], (500.0, 35.0)),
+            (server(0.0, 400.0), vec![server(50.0, 290.0), server(200.0, 435.0)], (100.0, 400.0)),
+        ];
+        for (server, others, corner) in table {
+            let row = choose_position((200.0, 30.0), server, STAGE, &others).unwrap();
+            assert_eq!((row.left, row.top), corner, "{server:?}");
+        }
+    }
+}

@@ -1,0 +1,286 @@
+//! The term history: a chart of each server's role and term over the whole run. It is also the slider for
+//! moving in time.
+
+mod colours;
+mod descriptions;
+mod dimensions;
+mod event_dots;
+mod jump_buttons;
+mod paint;
+mod source;
+mod thumbnail;
+mod view;
+mod viewport;
+
+pub use source::is_manual;
+pub use thumbnail::thumbnail;
+
+use crate::i18n::say;
+use crate::layout::term_history::AxisUnit;
+use crate::timeline::{JumpTarget, SeekTarget};
+use crate::ui::browser::events::listen;
+use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::browser::preferences;
+use crate::ui::browser::preferences::use_media;
+use crate::ui::browser::resize_observer::ResizeListener;
+use crate::ui::state::hooks::{use_page, use_run_store, use_view};
+use crate::ui::state::run_store::{AnimatedPart, RunStore};
+use crate::ui::widgets::localized_html::IntoHtml;
+use colours::swatches;
+use jump_buttons::JumpButtons;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use viewport::{PointerPosition, TermHistoryElements, TermHistoryViewport};
+use web_sys::{Element, WheelEvent};
+use yew::prelude::*;
+
+/// By how much a press of a button or key zooms.
+const ZOOM: f64 = 2.0;
+/// How far a key scrolls the chart, in pixels.
+const PAN: f64 = 120.0;
+/// The media query for windows in which the chart is folded to one lane by default. It must match the style
+/// sheets.
+const LAPTOP: &str = "(max-height: 51.25em) and (width > 56.25em)";
+
+/// The state that the event handlers share. `scope` must not be borrowed while the run is changed.
+#[derive(Clone)]
+struct TermHistoryHandle {
+    run_store: RunStore,
+    scope: Rc<RefCell<TermHistoryViewport>>,
+    follows: UseStateSetter<bool>,
+}
+
+/// The term history, with the button that hides it.
+#[component]
+pub fn TermHistoryPanel() -> Html {
+    let open = use_state(|| preferences::read("tape").as_deref() != Some("hidden"));
+    let toggle = clone!([open], move |_: MouseEvent| {
+        preferences::write("tape", if *open { "hidden" } else { "shown" });
+        open.set(!*open);
+    });
+    html! {
+        <section class={classes!("panel", "tape", (!*open).then_some("closed"))} aria-label={say!("tape-title").to_string()}>
+            if *open { <OpenTermHistory /> }
+            <button type="button" class="button small tape-toggle" data-do="tape" aria-expanded={open.to_string()} onclick={toggle}
+                title={say!("tape-toggle-about", open = *open).to_string()}>
+                { say!("tape-toggle", open = *open).into_html() }
+            </button>
+        </section>
+    }
+}
+
+/// Applies a change to the viewport, and repaints.
+fn change(tape: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
+    change(&mut tape.scope.borrow_mut(), &tape.run_store);
+    refresh(tape);
+}
+
+fn refresh(TermHistoryHandle { run_store, scope, follows }: &TermHistoryHandle) {
+    scope.borrow_mut().paint(run_store, 0.0);
+    // Setting an unchanged value causes no rendering.
+    let is_following = scope.borrow().follows;
+    follows.set(is_following);
+}
+
+#[component]
+fn OpenTermHistory() -> Html {
+    let run_store = use_run_store();
+    let theme = use_page().theme;
+    let scope = use_mut_ref(TermHistoryViewport::default);
+    let follows = use_state_eq(|| true);
+
+    // Time does not advance in manual mode, so the axis counts events by default.
+    let still = use_view(source::is_manual);
+    let wish = use_state(|| None::<AxisUnit>);
+    let measure = wish.unwrap_or(if *still { AxisUnit::Events } else { AxisUnit::Time });
+
+    let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
+    let dark = use_media("(prefers-color-scheme: dark)");
+    let laptop = use_media(LAPTOP);
+    let unfolded = use_state(|| preferences::read("lanes").as_deref() == Some("all"));
+    let folded = laptop && !*unfolded;
+
+    let tape = TermHistoryHandle { run_store: run_store.clone(), scope, follows: follows.setter() };
+    // Attaching again after a change of theme triggers a frame in the new colours.
+    let root = use_element((run_store, theme), clone!([tape], move |root| attach(tape, root)));
+    let configure = move |scope: &mut TermHistoryViewport, run_store: &RunStore| {
+        (scope.low, scope.folded, scope.dark) = (low, folded, dark);
+        scope.set_measure(measure, run_store);
+    };
+    use_effect_with((measure, low, folded, dark), clone!([tape], move |_| change(&tape, configure)));
+
+    let act = |act: fn(&mut TermHistoryViewport, &RunStore)| {
+        clone!([tape], move |_: MouseEvent| change(&tape, act))
+    };
+    let other = if measure == AxisUnit::Time { AxisUnit::Events } else { AxisUnit::Time };
+    let set_measure = move |_: MouseEvent| wish.set(Some(other));
+    let fold = move |_: MouseEvent| {
+        preferences::write("lanes", if folded { "all" } else { "one" });
+        unfolded.set(folded);
+    };
+
+    html! {
+        <>
+            <div class="tape-bar">
+                <h2 class="unseen">{ say!("tape-title").into_html() }</h2>
+                <JumpButtons />
+                <div class="group" role="toolbar" aria-label={say!("tape-view").to_string()}>
+                    if laptop {
+                        <button type="button" class="button small" data-do="lanes" onclick={fold} title={say!("tape-fold-about", folded).to_string()}>{ say!("tape-fold", folded).into_html() }</button>
+                    }
+                    <button type="button" class="button small" data-do="zoom-in" onclick={act(|scope, run_store| scope.zoom(1.0 / ZOOM, None, run_store))} title={say!("tape-zoom-in-key").to_string()} aria-label={say!("tape-zoom-in").to_string()}>{ "+" }</button>
+                    <button type="button" class="button small" data-do="zoom-out" onclick={act(|scope, run_store| scope.zoom(ZOOM, None, run_store))} title={say!("tape-zoom-out-key").to_string()} aria-label={say!("tape-zoom-out").to_string()}>{ "−" }</button>
+                    <button type="button" class="button small" data-do="zoom-whole" onclick={act(|scope, run_store| scope.show_whole_run(run_store))} title={say!("tape-whole-about").to_string()}>{ say!("tape-whole").into_html() }</button>
+                    <button type="button" class="button small" data-do="measure" onclick={set_measure}
+                        title={say!("tape-scale-about").to_string()}>
+                        { say!("tape-scale", by = if measure == AxisUnit::Time { "time" } else { "events" }).into_html() }
+                    </button>
+                    <button type="button" class={classes!("button", "small", (*follows).then_some("unneeded"))} data-do="follow" aria-pressed={follows.to_string()}
+                        onclick={act(TermHistoryViewport::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
+                </div>
+            </div>
+            { slider(&tape, &root) }
+        </>
+    }
+}
+
+/// Renders the chart as an ARIA slider, whose value is the number of events up to the current moment.
+fn slider(tape: &TermHistoryHandle, root: &NodeRef) -> Html {
+    // Every pointer handler updates the viewport, seeks if that returns a target, and repaints.
+    let handle = |act: fn(&mut TermHistoryViewport, PointerPosition, &RunStore) -> Option<SeekTarget>| {
+        clone!([tape, root], move |event: PointerEvent| {
+            let Some(root) = root.cast::<Element>() else { return };
+            let target = act(&mut tape.scope.borrow_mut(), pointer(&event, &root), &tape.run_store);
+            if let Some(target) = target {
+                tape.run_store.seek(target);
+            }
+            refresh(&tape);
+        })
+    };
+
+    let press = handle(|scope, pointer, run_store| scope.press(pointer, run_store));
+    let onpointerdown = clone!([root], move |event: PointerEvent| {
+        if event.button() != 0 {
+            return;
+        }
+        if let Some(root) = root.cast::<Element>() {
+            // If capturing fails, the drag merely ends at the chart's edge.
+            let _ = root.set_pointer_capture(event.pointer_id());
+        }
+        press(event);
+    });
+    let onpointermove = handle(|scope, pointer, run_store| {
+        if !pointer.coarse {
+            scope.show_tooltip(pointer, run_store);
+        }
+        if scope.is_held() { scope.drag(pointer, run_store) } else { None }
+    });
+    let onpointerup = handle(|scope, pointer, run_store| scope.release(pointer, false, run_store));
+    let onpointercancel = handle(|scope, pointer, run_store| scope.release(pointer, true, run_store));
+    let onpointerleave = clone!([tape], move |_| tape.scope.borrow().hide_tooltip());
+    let onkeydown = clone!([tape], move |event: KeyboardEvent| {
+        if press_key(&event, &tape.scope, &tape.run_store) {
+            event.prevent_default();
+            event.stop_propagation();
+            refresh(&tape);
+        }
+    });
+
+    html! {
+        <div ref={root.clone()} class="tape-scope" role="slider" tabindex="0" aria-label={say!("tape-moment").to_string()} aria-description={say!("tape-keys").to_string()}
+            aria-valuemin="0" aria-valuemax="0" aria-valuenow="0" aria-orientation="horizontal"
+            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onpointerleave} {onkeydown}>
+            <canvas class="tape-canvas" aria-hidden="true"></canvas>
+            <div class="tape-future" aria-hidden="true"></div>
+            <div class="tape-head" aria-hidden="true"></div>
+            <div class="tape-tip" aria-hidden="true" hidden={true}></div>
+            <div class="tape-swatches" aria-hidden="true">{ for swatches().map(|class| html! { <i key={class} class={class}></i> }) }</div>
+        </div>
+    }
+}
+
+fn pointer(event: &PointerEvent, root: &Element) -> PointerPosition {
+    let rect = root.get_bounding_client_rect();
+    PointerPosition {
+        id: event.pointer_id(),
+        x: f64::from(event.client_x()) - rect.left(),
+        y: f64::from(event.client_y()) - rect.top(),
+        coarse: event.pointer_type() == "touch",
+    }
+}
+
+/// Handles a key press, and returns whether the term history uses that key.
+fn press_key(event: &KeyboardEvent, scope: &RefCell<TermHistoryViewport>, run_store: &RunStore) -> bool {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return false;
+    }
+    match (event.key().as_str(), event.shift_key()) {
+        ("ArrowRight", true) => scope.borrow_mut().pan(PAN, run_store),
+        ("ArrowLeft", true) => scope.borrow_mut().pan(-PAN, run_store),
+        ("ArrowRight" | "ArrowUp", _) => go_to_landmark(scope, run_store, JumpTarget::Event, true),
+        ("ArrowLeft" | "ArrowDown", _) => go_to_landmark(scope, run_store, JumpTarget::Event, false),
+        ("PageUp", _) => go_to_landmark(scope, run_store, JumpTarget::Commit, true),
+        ("PageDown", _) => go_to_landmark(scope, run_store, JumpTarget::Commit, false),
+        ("Home", _) => seek(scope, run_store, SeekTarget::Start),
+        ("End", _) => seek(scope, run_store, SeekTarget::End),
+        ("+" | "=", _) => scope.borrow_mut().zoom(1.0 / ZOOM, None, run_store),
+        ("-" | "_", _) => scope.borrow_mut().zoom(ZOOM, None, run_store),
+        _ => return false,
+    }
+    true
+}
+
+fn go_to_landmark(
+    scope: &RefCell<TermHistoryViewport>,
+    run_store: &RunStore,
+    what: JumpTarget,
+    forward: bool,
+) {
+    scope.borrow_mut().follows = true;
+    run_store.go_to(what, forward);
+}
+
+fn seek(scope: &RefCell<TermHistoryViewport>, run_store: &RunStore, target: SeekTarget) {
+    scope.borrow_mut().follows = true;
+    run_store.seek(target);
+}
+
+/// Subscribes to frames, resizes and the mouse wheel, until the result is dropped.
+fn attach(tape: TermHistoryHandle, root: Element) -> impl Sized {
+    let TermHistoryHandle { run_store, scope, .. } = tape.clone();
+    let measure = clone!([root], move |scope: &mut TermHistoryViewport| scope
+        .set_elements(TermHistoryElements::find(&root), root.get_bounding_client_rect().width()));
+    measure(&mut scope.borrow_mut());
+
+    let waited_ms = Cell::new(0.0);
+    let frames = run_store.on_frame(clone!([scope, run_store], move |moment| {
+        waited_ms.set(waited_ms.get() + moment.passed_ms);
+        if let (true, Ok(mut scope)) = (moment.updates(AnimatedPart::TermHistory), scope.try_borrow_mut()) {
+            scope.paint(&run_store, waited_ms.take());
+        }
+    }));
+
+    let resized = ResizeListener::watch(&root, move || {
+        if let Ok(mut scope) = scope.try_borrow_mut() {
+            measure(&mut scope);
+            scope.paint(&run_store, 0.0);
+        }
+    });
+    (frames, resized, listen(&root.clone(), "wheel", move |event| turn_wheel(&tape, &root, event)))
+}
+
+/// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
+/// passive listeners cannot keep the page from scrolling.
+fn turn_wheel(tape: &TermHistoryHandle, root: &Element, event: &WheelEvent) {
+    event.prevent_default();
+    let lines = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
+    let (dx, dy) = (event.delta_x() * lines, event.delta_y() * lines);
+    let x = f64::from(event.client_x()) - root.get_bounding_client_rect().left() - dimensions::GUTTER;
+
+    if event.shift_key() || dx.abs() > dy.abs() {
+        change(tape, |scope, run_store| scope.pan(if dx == 0.0 { dy } else { dx }, run_store));
+    } else {
+        let times = f64::exp(dy.clamp(-240.0, 240.0) / 400.0);
+        change(tape, |scope, run_store| scope.zoom(times, Some(x), run_store));
+    }
+}

@@ -1,0 +1,170 @@
+//! Describes positions in the term history, for tooltips and screen readers.
+
+use crate::i18n::{LocalizedText, TextArgument, all, say};
+use crate::layout::term_history::{AxisUnit, VisibleRange, at, cut_off, sides};
+use crate::raft::{RoleName, ServerId};
+use crate::timeline::tape::{HistoryMark, MarkClass, MarkKind, ProcessStatus, ServerLaneState, TermHistory};
+use crate::ui::picture::{join_clauses, role_key};
+use std::fmt::Display;
+
+/// Describes a server's role and term, and whether it is running.
+fn status_text(tape: &TermHistory, standing: ServerLaneState) -> LocalizedText {
+    let ServerLaneState { life, role, term } = standing;
+    let life = match life {
+        ProcessStatus::Up => "up",
+        ProcessStatus::Paused => "paused",
+        ProcessStatus::Down => "down",
+        ProcessStatus::Retired => "retired",
+    };
+    let role = if tape.is_black_box() && role != RoleName::Leader { "unknown" } else { role_key(role) };
+    say!("tape-standing", life, role = say!("stage-role", role), term)
+}
+
+/// Formats a position on the axis as a time or a number of events.
+#[must_use]
+pub fn place_text(measure: AxisUnit, place: f64) -> String {
+    match measure {
+        AxisUnit::Time => TextArgument::Moment(place as u64).to_string(),
+        AxisUnit::Events => say!("tape-after-events", count = place as u64).into(),
+    }
+}
+
+/// Describes the current moment for a screen reader: its time, leaders, crashed servers and partition.
+#[must_use]
+pub fn moment_text(tape: &TermHistory, us: f64, events: u64) -> String {
+    let mut text = vec![say!("tape-event", event = events)];
+    let before = text.len();
+    let mut down = Vec::new();
+    for (lane, id) in tape.lanes().iter().zip(ServerId::first(tape.lanes().len() as u8)) {
+        let Some(point) = lane.at(events) else { continue };
+        match point.what {
+            ServerLaneState { life: ProcessStatus::Down, .. } => down.push(id),
+            ServerLaneState {
+                life: ProcessStatus::Up | ProcessStatus::Paused,
+                role: RoleName::Leader,
+                term,
+            } => {
+                text.push(say!("tape-leads", server = id, term));
+            }
+            _ => {}
+        }
+    }
+    if text.len() == before {
+        text.push(say!("tape-no-leader"));
+    }
+    if !down.is_empty() {
+        text.push(say!("tape-down", servers = all(down)));
+    }
+
+    let servers = tape.lanes().len() as u8;
+    let sides = tape.cuts().at(events).map(|cuts| sides(&cuts.what, servers));
+    if let Some(sides) = sides.filter(|sides| sides.len() > 1) {
+        // Write each side in braces, since a list of lists would have too many commas.
+        text.push(say!("tape-sides", sides = all(sides.iter().map(ToString::to_string))));
+    }
+    join_clauses(TextArgument::Moment(us as u64).to_string(), text)
+}
+
+/// Describes a mark. An action's mark does not store the action, so `action` supplies its text.
+fn mark_text<T: Display>(mark: &HistoryMark, action: impl FnOnce() -> Option<T>) -> Option<String> {
+    let text = match mark.what {
+        MarkKind::Leader { server, term } => say!("tape-mark-leader", server, term),
+        MarkKind::Commit { server, index } => say!("tape-mark-commit", server, index),
+        MarkKind::Action { .. } => return action().map(|action| format!("▾ {action}")),
+        MarkKind::Scheduled { server: Some(server), refused } => say!("tape-mark-fault-on", server, refused),
+        MarkKind::Scheduled { server: None, refused } => say!("tape-mark-fault", refused),
+        MarkKind::Violation { property, .. } => {
+            say!("tape-mark-violation", property = property.to_string())
+        }
+        MarkKind::Snapshot { server, index } => say!("tape-mark-snapshot", server, index),
+        MarkKind::Deleted { server, from } => say!("tape-mark-deleted", server, from),
+        MarkKind::Unserved { client, serial, failed } => {
+            say!("tape-mark-unserved", client, request = serial, failed)
+        }
+    };
+    Some(text.into())
+}
+
+/// Returns the lane of the leader with the highest term at a position on the axis.
+#[must_use]
+pub fn leading_lane(tape: &TermHistory, measure: AxisUnit, place: f64) -> Option<usize> {
+    let leaders = tape.lanes().iter().enumerate().filter_map(|(n, lane)| {
+        let ServerLaneState { life, role, term } = at(lane, measure, place)?.what;
+        matches!((life, role), (ProcessStatus::Up | ProcessStatus::Paused, RoleName::Leader))
+            .then_some((term, n))
+    });
+    leaders.max().map(|(_, n)| n)
+}
+
+/// Returns the lines of the tooltip at `x`. `nth_action` describes the recording's n-th action.
+#[must_use]
+pub fn tooltip_lines<T: Display>(
+    tape: &TermHistory,
+    window: &VisibleRange,
+    lane: Option<usize>,
+    x: f64,
+    nth_action: impl Fn(usize) -> Option<T>,
+) -> Vec<String> {
+    let place = window.place(x);
+    let mut lines = vec![place_text(window.measure, place)];
+
+    let servers = tape.lanes().len() as u8;
+    if let Some((lane, id)) =
+        lane.and_then(|lane| Some((tape.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
+    {
+        let now = at(lane, window.measure, place);
+        let standing =
+            now.map(|now| say!("tape-server", server = id, standing = status_text(tape, now.what)));
+        lines.push(standing.unwrap_or_else(|| say!("tape-server-to-come", server = id)).into());
+        let cut = at(tape.cuts(), window.measure, place).map(|cuts| cut_off(&cuts.what, servers, id));
+        lines.extend(cut.filter(|cut| !cut.is_empty()).map(|cut| say!("tape-cut-off", servers = cut).into()));
+        let known = at(tape.configurations(), window.measure, place).map(|known| known.what.configuration);
+        lines.extend(known.and_then(|known| match () {
+            () if known.all_voters().contains(id) => None,
+            () if known.learners.contains(id) => Some(say!("stage-place", place = "learner").into()),
+            () => Some(say!("stage-place", place = "outside").into()),
+        }));
+    }
+
+    for class in [
+        MarkClass::Violation,
+        MarkClass::Leader,
+        MarkClass::Action,
+        MarkClass::Scheduled,
+        MarkClass::Snapshot,
+        MarkClass::Deleted,
+        MarkClass::Unserved,
+        MarkClass::Commit,
+    ] {
+        lines.extend(describe_nearest_mark(tape, window, class, x, &nth_action));
+    }
+    lines
+}
+
+/// Describes the nearest mark of a class under the pointer, and says how many more there are.
+fn describe_nearest_mark<T: Display>(
+    tape: &TermHistory,
+    window: &VisibleRange,
+    class: MarkClass,
+    x: f64,
+    nth_action: &impl Fn(usize) -> Option<T>,
+) -> Option<String> {
+    /// How many pixels to each side of the pointer count as a hit.
+    const AIM: f64 = 5.0;
+    let marks = tape.marks(class);
+    let place = |mark: &HistoryMark| window.x(window.measure.of(mark));
+    let first = marks.count_while(|mark| place(mark) < x - AIM);
+    let after = marks.count_while(|mark| place(mark) <= x + AIM);
+    let middle = marks.count_while(|mark| place(mark) < x);
+
+    let candidates = [middle.checked_sub(1), Some(middle)].into_iter().flatten();
+    let nearest = candidates.filter(|n| (first..after).contains(n));
+    let distance = |n: &usize| marks.get(*n).map_or(f64::MAX, |mark| (place(mark) - x).abs());
+    let nearest = nearest.min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+
+    let text = mark_text(marks.get(nearest)?, || nth_action(nearest))?;
+    Some(match after - first {
+        1 => text,
+        several => say!("tape-mark-more", text, count = several - 1).into(),
+    })
+}

@@ -1,0 +1,123 @@
+//! Reads and changes the page's URL. Its query holds a setup, and its fragment may hold a whole run, which
+//! takes precedence.
+
+use crate::i18n::say;
+use crate::timeline::RunDocument;
+use crate::timeline::link::{NOTE, is_link};
+use crate::ui::labels::clip;
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::setup::url_query;
+use gloo_utils::window;
+use wasm_bindgen::JsValue;
+
+/// The longest note that goes with a link, in characters: it has to fit a notice.
+pub const NOTE_MAX: usize = 140;
+
+/// Returns the URL's fragment, including the `#`.
+#[must_use]
+pub fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Whether the URL's fragment holds a run.
+#[must_use]
+pub fn has_run() -> bool {
+    is_link(&hash())
+}
+
+/// Opens the run in the URL's fragment, if there is one.
+pub fn open(run_store: &RunStore) {
+    let hash = hash();
+    if is_link(&hash) {
+        open_link(run_store, &hash);
+    }
+}
+
+/// Opens the run in a link, and returns whether that worked. An invalid link shows an error, and leaves the
+/// URL and the current run unchanged.
+pub fn open_link(run_store: &RunStore, text: &str) -> bool {
+    let opened = RunDocument::from_text(text)
+        .map_err(|why| why.to_string())
+        .and_then(|document| run_store.open_document(&document).map_err(|why| why.to_string()));
+    if let Err(why) = opened {
+        run_store.notify(NoticeKind::Error, say!("run-link-not-opened", why));
+        return false;
+    }
+
+    run_store.notify(NoticeKind::Note, say!("run-from-link"));
+    if let Some((_, encoded)) = text.split_once(NOTE) {
+        let note = clip(url_query::decode(encoded).trim(), NOTE_MAX);
+        run_store.notify(NoticeKind::Sender, say!("run-link-note", note));
+    }
+    true
+}
+
+/// Returns the page's URL with `link` as its fragment, and no query.
+#[must_use]
+pub fn url_of_link(link: &str) -> String {
+    with_query(&format!("#{link}"))
+}
+
+/// Appends a note for the recipient to a run's URL, unless the note is empty.
+#[must_use]
+pub fn with_note(address: &str, note: &str) -> String {
+    let note = note.trim();
+    if note.is_empty() {
+        return address.to_owned();
+    }
+
+    let mut link = format!("{address}{NOTE}{}", url_query::encode(note));
+    // Escape final punctuation, which chat programs may treat as part of the sentence around the link.
+    if let Some(last) = link.chars().next_back()
+        && !last.is_ascii_alphanumeric()
+    {
+        link.pop();
+        link += &format!("%{:02X}", u32::from(last));
+    }
+    link
+}
+
+/// Returns the page's URL with its query and fragment replaced by `query`.
+#[must_use]
+pub fn with_query(query: &str) -> String {
+    // Cut the whole URL, since a `file:` page has no usable origin.
+    let whole = window().location().href().unwrap_or_default();
+    whole.split(['?', '#']).next().unwrap_or_default().to_owned() + query
+}
+
+/// Returns the URL's query, including the `?`.
+#[must_use]
+pub fn query() -> String {
+    window().location().search().unwrap_or_default()
+}
+
+/// Returns the current URL without `embed`, to open an embedded page by itself.
+#[must_use]
+pub fn standalone_url() -> String {
+    let search = query();
+    let parts = search.trim_start_matches('?').split('&');
+    let rest: Vec<&str> = parts.filter(|part| part.split('=').next() != Some("embed")).collect();
+    with_query(&format!("?{}{}", rest.join("&"), hash()))
+}
+
+/// Replaces the URL's query and clears its fragment, without a new history entry.
+pub fn set(query: &str) {
+    go_to(query, "", false);
+}
+
+/// Changes the URL, optionally as a new history entry. An embedded page keeps `embed`, and never adds entries
+/// to its host's history.
+pub fn go_to(query: &str, hash: &str, is_new_entry: bool) {
+    let embed = url_query::parse(&self::query()).embed;
+    let query = if embed && query.is_empty() { "?explore" } else { query };
+    let address = with_query(&format!("{query}{}{hash}", if embed { "&embed" } else { "" }));
+
+    if let Ok(history) = window().history() {
+        // An address that can't be changed (in a sandboxed frame, for instance) stays as it is.
+        let _ = if is_new_entry && !embed {
+            history.push_state_with_url(&JsValue::NULL, "", Some(&address))
+        } else {
+            history.replace_state_with_url(&JsValue::NULL, "", Some(&address))
+        };
+    }
+}

@@ -1,0 +1,123 @@
+//! Starts new runs, from the URL or with another seed, and downloads the open run.
+
+use crate::i18n::say;
+use crate::raft::Timer;
+use crate::sim::{Seed, Setup, World};
+use crate::timeline::{SeekTarget, StartState};
+use crate::ui::browser::files;
+use crate::ui::runs::{address_bar, saved_runs};
+use crate::ui::state::run_store::{NoticeKind, RunStore};
+use crate::ui::state::setup::url_query;
+
+/// How many seeds are tried for a clean first election. Some setups have none.
+const SEEDS_TRIED: u64 = 40;
+
+/// Returns a random seed that is small enough to read aloud, or 1 if no randomness is available.
+#[must_use]
+pub fn fresh_seed() -> Seed {
+    let mut bytes = [0; 4];
+    match getrandom::fill(&mut bytes) {
+        Ok(()) => Seed(u64::from(u32::from_le_bytes(bytes) % 9999) + 1),
+        Err(_) => Seed(1),
+    }
+}
+
+/// Increments the setup's seed until the first election has only one candidate.
+fn choose_clean_seed(setup: &mut Setup) {
+    for _ in 0..SEEDS_TRIED {
+        if has_one_candidate(setup) {
+            return;
+        }
+        setup.seed.0 += 1;
+    }
+}
+
+/// Whether the first candidate's vote requests arrive before any other election timer fires.
+fn has_one_candidate(setup: &Setup) -> bool {
+    let world = World::new(setup);
+    let timers = world.servers().iter().filter_map(|server| server.timer(Timer::Election));
+    let mut first_us = u64::MAX;
+    let mut second_us = u64::MAX;
+    for timer in timers {
+        second_us = second_us.min(first_us.max(timer.fires_us));
+        first_us = first_us.min(timer.fires_us);
+    }
+    second_us - first_us > setup.options.fsync.max_us + setup.options.link.latency.max_us
+}
+
+/// Parses the page's URL. If it has no seed, picks one whose first election has a single candidate.
+#[must_use]
+pub fn read_url_query() -> url_query::UrlQuery {
+    let mut wanted = url_query::parse(&address_bar::query());
+    if !wanted.has_seed {
+        wanted.setup.seed = fresh_seed();
+        choose_clean_seed(&mut wanted.setup);
+    }
+    wanted
+}
+
+/// Restarts the run with the same setup and seed.
+pub fn restart(run_store: &RunStore) {
+    if run_store.has_guests() {
+        // The guests' recorded steps are valid only in this run, so rewind it instead.
+        return run_store.seek(SeekTarget::Start);
+    }
+    let recording = run_store.recording();
+    start_run(run_store, &recording.setup, recording.start);
+}
+
+/// Restarts the run with a new random seed.
+pub fn restart_with_new_seed(run_store: &RunStore) {
+    if let Err(why) = run_store.with_run(|run| run.world().check_own_code()) {
+        return run_store.notify(NoticeKind::Error, say!("page-refused", why));
+    }
+    let recording = run_store.recording();
+    let setup = Setup { seed: fresh_seed(), ..recording.setup };
+    start_run(run_store, &setup, recording.start);
+}
+
+/// Starts a run, and puts its setup into the URL. Returns whether the setup was valid.
+pub fn start_run(run_store: &RunStore, setup: &Setup, start: StartState) -> bool {
+    let result = run_store.reset_to(setup, start);
+    match &result {
+        Ok(()) => saved_runs::put_setup_in_address(run_store),
+        Err(error) => run_store.notify(NoticeKind::Error, error.to_string()),
+    }
+    result.is_ok()
+}
+
+/// Downloads the run as a file, with all its branches.
+pub fn download(run_store: &RunStore) {
+    let document = run_store.document();
+    let (seed, at_us) = run_store.with_run(|run| (run.world().setup().seed, run.world().now_us()));
+    let name = format!("wavetank-seed{seed}-{}ms.wavetank.json", at_us / 1000);
+    if files::download_json(&document.to_json(), &name).is_err() {
+        run_store.notify(NoticeKind::Error, say!("run-not-saved"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::timeline::Run;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_first_visit_has_one_candidate_that_gets_every_vote() {
+        for servers in [1, 3, 5, 9] {
+            let mut seeds = BTreeSet::new();
+            for drawn in 1..=300 {
+                let mut setup = Setup::new(servers, drawn);
+                choose_clean_seed(&mut setup);
+                seeds.insert(setup.seed.0);
+                let mut run = Run::new(&setup).unwrap();
+                run.run_until(400_000);
+                let leader = run.world().leader().map(|leader| leader.node.id());
+                for server in run.world().servers() {
+                    assert_eq!((server.node.term().0, server.node.voted_for()), (1, leader), "{setup:?}");
+                }
+            }
+            assert!(seeds.len() > 60, "{} seeds for {servers} servers", seeds.len());
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The screen shown after a panic. The run store may still be borrowed then, so the run is recovered from its
+//! journal ([`crate::ui::runs::saved_runs`]).
+
+use crate::i18n::say;
+use crate::ui::browser::{files, panic_flag};
+use crate::ui::runs::saved_runs;
+use js_sys::Array;
+use wasm_bindgen::JsValue;
+
+/// Installs a panic hook that shows the error and offers the run for download.
+pub fn install_panic_hook() {
+    // Yew would replace a hook set through `std` when it starts.
+    yew::set_custom_panic_hook(Box::new(|info| {
+        let words = info.to_string();
+        panic_flag::set_panicked();
+        saved_runs::count_failure();
+        web_sys::console::error_1(&words.as_str().into());
+        if show(&words).is_err() {
+            web_sys::console::error_1(&"and the page could not show it".into());
+        }
+    }));
+}
+
+/// Shows the panic message over the page. Uses the plain DOM, since Yew no longer works.
+fn show(words: &str) -> Result<(), JsValue> {
+    let document = web_sys::window().and_then(|window| window.document()).ok_or(JsValue::UNDEFINED)?;
+    if document.get_element_by_id("failure").is_some() {
+        return Ok(());
+    }
+
+    let element = |name: &str, class: &str, text: &str| -> Result<web_sys::Element, JsValue> {
+        let element = document.create_element(name)?;
+        element.set_class_name(class);
+        element.set_text_content(Some(text));
+        Ok(element)
+    };
+
+    let cover = element("div", "failure", "")?;
+    cover.set_id("failure");
+    cover.set_attribute("role", "alert")?;
+    let inner = element("div", "failure-inner", "")?;
+    inner.append_child(&*element("h2", "", &say!("run-failure").to_string())?)?;
+    inner.append_child(&*element("p", "", &say!("run-failure-about").to_string())?)?;
+
+    if let Some(json) = saved_runs::document_json() {
+        let blob = files::blob(&Array::of1(&json.into()), "application/json")?;
+        let link = element("a", "button primary", &say!("run-save").to_string())?;
+        link.set_attribute("href", &web_sys::Url::create_object_url_with_blob(&blob)?)?;
+        link.set_attribute("download", "run.wavetank.json")?;
+        inner.append_child(&link)?;
+    }
+
+    let again = element("a", "button", &say!("run-reload").to_string())?;
+    again.set_attribute("href", "")?;
+    inner.append_child(&again)?;
+    inner.append_child(&*element("pre", "failure-words", words)?)?;
+
+    cover.append_child(&inner)?;
+    document.body().ok_or(JsValue::UNDEFINED)?.append_child(&cover)?;
+    Ok(())
+}

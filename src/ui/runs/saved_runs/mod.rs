@@ -1,0 +1,469 @@
+//! Saves Explore's run continuously in the browser.
+//!
+//! | where | what | when |
+//! |---|---|---|
+//! | the journal, in memory and local storage | each action | before it is applied |
+//! | | the position | every second, and when the page is hidden or closed |
+//! | IndexedDB | the whole run | shortly after an action, periodically while playing, and when the page is closed |
+//!
+//! **A tab that crashes loses no action, and at most a second of its position.** A power failure can still
+//! lose what the browser has not written to disk.
+//!
+//! A run is open in one tab at a time (`static/kept.js`), and other tabs get a copy. Each write checks, in
+//! the same transaction, that it overwrites no other tab's changes.
+//!
+//! A run from an earlier version of the simulator is *protected* until it is known to replay identically: it
+//! is never overwritten, and continuing it makes a copy.
+
+pub mod eviction;
+pub mod indexed_db;
+mod journal;
+mod resume;
+pub mod run_list;
+
+pub use resume::{
+    count_failure, open_resumed, put_setup_in_address, remember_session, restore_when_read, resume,
+    run_of_history_entry, session,
+};
+
+use crate::i18n::{LocalizedText, say};
+use crate::sim::Action;
+use crate::timeline::run_list::{SavedRunMetadata, name_of_copy};
+use crate::timeline::{InitialPlayback, RunDocument, RunTimestamp, SEMANTICS};
+use crate::ui::browser::events::listen;
+use crate::ui::browser::panic_flag::has_panicked;
+use crate::ui::state::run_store::{Autosave, NoticeKind, RunAuthor, RunStore};
+use eviction::StoredRun;
+use gloo_timers::callback::{Interval, Timeout};
+use gloo_timers::future::TimeoutFuture;
+use indexed_db::RunStorageError;
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::mem::{replace, take};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Event;
+
+/// How long after an action the run is stored, so that a burst of actions is stored once.
+const SAVE_DELAY_MS: u32 = 100;
+/// The interval at which the position is journalled.
+const TICK_MS: u32 = 1000;
+/// While time advances, the whole run is stored once in this many ticks.
+const TICKS_MAX: u32 = 15;
+/// After this many ticks, a write that has not ended is reported.
+const SLOW_TICKS: u32 = 10;
+/// How many previously open runs this tab remembers.
+const LEFT_MAX: usize = 12;
+
+#[derive(Clone, Debug, Default)]
+struct OpenRun {
+    run: StoredRun,
+    is_stored: bool,
+    /// A copy needs no protection, since its original is stored.
+    is_copy: bool,
+}
+
+impl OpenRun {
+    fn new(record: SavedRunMetadata, author: RunAuthor) -> OpenRun {
+        let chance = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
+        let id = format!("{:x}-{chance:08x}", now_ms());
+        let record = SavedRunMetadata { began_ms: now_ms(), stored_ms: now_ms(), line: 0, ..record };
+        OpenRun { run: StoredRun { id, record, author }, is_stored: false, is_copy: false }
+    }
+
+    /// Whether the database has everything in the journal.
+    fn is_settled(&self) -> bool {
+        self.is_stored && self.run.record.line == journal::line()
+    }
+}
+
+/// This tab's side of the database of runs.
+#[derive(Default)]
+struct RunDatabase {
+    /// Explore's run store, once the page has started.
+    run_store: Option<RunStore>,
+    shown: OpenRun,
+    /// The run that is about to be shown, if it has a record already.
+    next: Option<OpenRun>,
+    /// Runs that this tab has left, the latest first.
+    left: VecDeque<OpenRun>,
+    is_scheduled: bool,
+    is_storing: bool,
+    is_protected: bool,
+    /// Why the last attempt to store failed.
+    trouble: Option<RunStorageError>,
+    /// The author of a new run. Once that run is stored, surplus runs are evicted for it.
+    room_for: Option<RunAuthor>,
+    has_reported_eviction: bool,
+    /// The journal's line and the virtual time of the last attempt to store.
+    stored_at: (u64, u64),
+    ticks: u32,
+    /// The deletions that can be undone, oldest first.
+    deleted: Vec<Vec<run_list::DeletedRun>>,
+}
+
+thread_local! {
+    static DATABASE: RefCell<RunDatabase> = RefCell::default();
+}
+
+/// Borrows the database. `access` must not call the run store, which calls back into this module.
+fn with_database<T>(access: impl FnOnce(&mut RunDatabase) -> T) -> T {
+    DATABASE.with_borrow_mut(access)
+}
+
+fn run_store() -> Option<RunStore> {
+    with_database(|database| database.run_store.clone())
+}
+
+fn shown() -> OpenRun {
+    with_database(|database| database.shown.clone())
+}
+
+fn set_next(next: Option<OpenRun>) {
+    with_database(|database| database.next = next);
+}
+
+fn now_ms() -> u64 {
+    js_sys::Date::now() as u64
+}
+
+/// Saves Explore's run to the journal and IndexedDB.
+pub struct BrowserAutosave;
+
+impl Autosave for BrowserAutosave {
+    fn begin_run(&self, document: &RunDocument) {
+        leave();
+        let next = with_database(|database| database.next.take());
+        // Reopening or copying a run must not evict one of the user's.
+        let author = if next.is_some() { RunAuthor::Page } else { RunAuthor::infer(document) };
+        let shown = next.unwrap_or_else(|| OpenRun::new(SavedRunMetadata::default(), author));
+        let is_earlier = document.branch().is_some_and(|branch| branch.recording.semantics != SEMANTICS);
+        with_database(|database| database.room_for = (!shown.is_stored).then_some(author));
+        enter(shown, document);
+        self.protect(is_earlier);
+    }
+
+    fn save_branches(&self, document: &RunDocument) {
+        journal::change(document);
+        store_soon();
+    }
+
+    fn save_action(&self, when: RunTimestamp, action: &Action) {
+        journal::append_action(when, action);
+        store_soon();
+    }
+
+    fn save_position(&self, at: RunTimestamp, events: u64) {
+        if !self.is_protected() {
+            journal::set_position(at, events);
+        }
+    }
+
+    fn protect(&self, earlier: bool) {
+        with_database(|database| database.is_protected = earlier && !database.shown.is_copy);
+    }
+
+    fn is_protected(&self) -> bool {
+        with_database(|database| database.is_protected)
+    }
+
+    fn end_protection(&self) {
+        if with_database(|database| take(&mut database.is_protected)) {
+            store_soon();
+        }
+    }
+
+    fn copy_if_protected(&self) {
+        let Some(run_store) = run_store().filter(|_| self.is_protected()) else { return };
+        let mut shown = shown();
+        let unstored = journal::document().filter(|_| !shown.is_settled());
+        if let Some(document) = &unstored {
+            shown.run.record.describe(document, "");
+        }
+        release(shown.run.clone(), unstored);
+        run_store.adopt_current_semantics();
+        continue_in_copy(&run_store, shown, |name| say!("run-copy-of-earlier", name));
+    }
+
+    fn id(&self) -> String {
+        journal::id()
+    }
+
+    fn prepare_reopen(&self, id: &str) {
+        set_next(with_database(|database| database.left.iter().find(|left| left.run.id == id).cloned()));
+    }
+
+    fn set_author(&self, author: RunAuthor) {
+        with_database(|database| {
+            if replace(&mut database.shown.run.author, author) != author {
+                database.room_for = Some(author);
+            }
+        });
+    }
+}
+
+/// Returns the open run as JSON, from the journal. Safe to call after a panic.
+#[must_use]
+pub fn document_json() -> Option<String> {
+    journal::document().map(|document| document.to_json())
+}
+
+/// Starts a run's journal, and takes its lock.
+fn enter(shown: OpenRun, document: &RunDocument) {
+    let id = shown.run.id.clone();
+    journal::begin(&id, document, shown.run.record.line, shown.is_stored);
+    with_database(|database| {
+        database.left.retain(|left| left.run.id != id);
+        database.shown = shown;
+    });
+    spawn_local(async move {
+        indexed_db::lock(&id, 0).await;
+    });
+    resume::remember_session();
+    store_soon();
+}
+
+/// Stores the run that was shown, unless nothing ever happened in it.
+fn leave() {
+    let mut shown = shown();
+    let Some(document) = journal::document().filter(|_| !shown.run.id.is_empty()) else { return };
+    let is_untouched = document.branches.iter().all(|branch| branch.recording.actions.is_empty());
+    if is_untouched && !shown.is_stored && journal::moment().at == RunTimestamp::default() {
+        return release(shown.run, None);
+    }
+
+    // Only an unchanged, protected run is certainly in the database. Any other is journalled again when it is
+    // reopened.
+    shown.is_stored = BrowserAutosave.is_protected() && shown.is_settled();
+    shown.run.record.line = journal::line();
+    release(shown.run.clone(), (!shown.is_stored).then_some(document));
+
+    with_database(|database| {
+        database.left.push_front(shown);
+        database.left.truncate(LEFT_MAX);
+    });
+}
+
+/// Gives up the journal and the lock of the run that was shown, after storing its document if one is given.
+fn release(mut run: StoredRun, unstored: Option<RunDocument>) {
+    let Some(document) = unstored else {
+        journal::forget(&run.id);
+        return indexed_db::release(&run.id);
+    };
+    run.record.line = journal::line();
+    spawn_local(async move {
+        let is_stored = save_own(&mut run, &document).await.is_ok();
+        // The run may have been reopened during the write.
+        if journal::id() != run.id {
+            if is_stored {
+                journal::forget(&run.id);
+            }
+            indexed_db::release(&run.id);
+        }
+    });
+}
+
+/// Continues the open run in a copy. `explain` makes the notice from the copy's name.
+fn continue_in_copy(run_store: &RunStore, original: OpenRun, explain: fn(&str) -> LocalizedText) {
+    let StoredRun { record, author, .. } = original.run;
+    let name = name_of_copy(&record.title(), &[]);
+    let mut copy = OpenRun::new(SavedRunMetadata { kept: false, ..record }, author);
+    copy.is_copy = original.is_copy || with_database(|database| take(&mut database.is_protected));
+    enter(copy, &RunDocument { name: name.clone(), ..run_store.document() });
+    run_store.set_name(&name);
+    run_store.notify(NoticeKind::Note, explain(&name));
+}
+
+/// Shows a run that has a record, paused where it was left.
+fn show(run_store: &RunStore, run: OpenRun, document: &RunDocument) -> Result<(), String> {
+    set_next(Some(run));
+    let open = InitialPlayback { playing: false, ..document.open };
+    let result = run_store.open_document(&RunDocument { open, ..document.clone() });
+    set_next(None);
+    result.map_err(|why| why.to_string())
+}
+
+/// Starts saving Explore's run, for as long as the tab lives.
+pub fn install(run_store: &RunStore) {
+    with_database(|database| database.run_store = Some(run_store.clone()));
+
+    let flush = |_: &Event| {
+        if !has_panicked() {
+            write_position();
+            resume::remember_address();
+            spawn_local(store_now());
+        }
+    };
+    listen(&gloo_utils::window(), "pagehide", flush).forget();
+    listen(&gloo_utils::document(), "visibilitychange", flush).forget();
+
+    Interval::new(TICK_MS, tick).forget();
+    resume::recover_orphaned_journals();
+    // The run has opened, so reset the count of failed attempts.
+    Timeout::new(SAVE_DELAY_MS, resume::reset_failures).forget();
+}
+
+fn write_position() {
+    if BrowserAutosave.is_protected() {
+        return;
+    }
+    if let Some(run_store) = run_store() {
+        run_store.with_run(|run| journal::set_position(run.stamp(), run.world().events()));
+    }
+    journal::write_position();
+}
+
+fn tick() {
+    if has_panicked() {
+        return;
+    }
+
+    write_position();
+    resume::remember_address();
+
+    let is_due = with_database(|database| {
+        database.ticks += 1;
+        let (line, at_us) = database.stored_at;
+        journal::line() != line || journal::moment().at.at_us != at_us && database.ticks >= TICKS_MAX
+    });
+    if is_due {
+        store_soon();
+    }
+
+    if with_database(|database| database.is_storing && database.ticks == SLOW_TICKS)
+        && let Some(run_store) = run_store()
+    {
+        run_store.notify(NoticeKind::Note, say!("run-storing-slowly"));
+    }
+}
+
+fn store_soon() {
+    if !with_database(|database| replace(&mut database.is_scheduled, true)) {
+        let store = || {
+            with_database(|database| database.is_scheduled = false);
+            // Reschedule during a write, or tasks would pile up behind one that is stuck.
+            if with_database(|database| database.is_storing) {
+                store_soon()
+            } else {
+                spawn_local(store_now())
+            }
+        };
+        Timeout::new(SAVE_DELAY_MS, store).forget();
+    }
+}
+
+/// Stores the run that is shown, after any write that is under way.
+async fn store_now() {
+    while with_database(|database| database.is_storing) {
+        TimeoutFuture::new(20).await;
+    }
+    if has_panicked() || BrowserAutosave.is_protected() && shown().is_settled() {
+        return;
+    }
+
+    write_position();
+    let Some(document) = run_store().map(|run_store| run_store.document()).or_else(journal::document) else {
+        return;
+    };
+    let mut run = shown().run;
+    run.record.line = journal::line();
+    with_database(|database| {
+        database.is_storing = true;
+        database.stored_at = (run.record.line, journal::moment().at.at_us);
+        database.ticks = 0;
+    });
+
+    let trouble = save_own(&mut run, &document).await.err();
+    let is_shown = journal::id() == run.id;
+    let trouble_before = with_database(|database| {
+        database.is_storing = false;
+        if is_shown && trouble.is_none() {
+            database.shown.is_stored = true;
+            database.shown.run.record =
+                SavedRunMetadata { kept: database.shown.run.record.kept, ..run.record.clone() };
+            if let Some(author) = database.room_for.take() {
+                spawn_local(make_room(author));
+            }
+        }
+        replace(&mut database.trouble, trouble)
+    });
+
+    match (trouble, run_store()) {
+        (None, _) if journal::line() != run.record.line => store_soon(),
+        (Some(RunStorageError::Taken), Some(run_store)) if is_shown => {
+            release(run, None);
+            continue_in_copy(&run_store, shown(), |name| say!("run-taken-over", name));
+        }
+        (Some(new @ (RunStorageError::Denied | RunStorageError::Full)), Some(run_store))
+            if trouble != trouble_before =>
+        {
+            run_store.notify(NoticeKind::Note, new.sentence());
+        }
+        _ => {}
+    }
+}
+
+/// Stores a run, and removes the lines of its journal that it contains. `seize` takes it from another tab.
+async fn save(run: &mut StoredRun, document: &RunDocument, seize: bool) -> Result<(), RunStorageError> {
+    let text = serde_json::to_string(document).unwrap_or_default();
+    run.record.describe(document, &text);
+    indexed_db::store(&run.id, &run.to_json(), Some(&text), seize).await?;
+    journal::remove_up_to(&run.id, run.record.line);
+    Ok(())
+}
+
+/// Stores a run that this tab holds. On a full disk, it makes room and tries once more.
+async fn save_own(run: &mut StoredRun, document: &RunDocument) -> Result<(), RunStorageError> {
+    run.record.stored_ms = now_ms();
+    let result = save(run, document, false).await;
+    if result != Err(RunStorageError::Full) {
+        return result;
+    }
+
+    let mut spared = list_shown().await;
+    spared.push(run.id.clone());
+    evict(&eviction::select_for_full_disk(&list_runs().await?, &spared, run.record.bytes.max(1 << 20))).await;
+    save(run, document, false).await
+}
+
+async fn list_runs() -> Result<Vec<StoredRun>, RunStorageError> {
+    let read = |(id, json): (String, String)| {
+        let mut run = StoredRun::from_json(id, &json);
+        // After a crash or on a full disk, only the journal shows that the user has acted.
+        if run.author == RunAuthor::Page && journal::has_actions_after(&run.id, run.record.line) {
+            run.author = RunAuthor::User;
+        }
+        run
+    };
+    Ok(indexed_db::records().await?.into_iter().map(read).collect())
+}
+
+/// Lists the runs that are open in any tab.
+async fn list_shown() -> Vec<String> {
+    let mut ids = indexed_db::open_in_other_tabs().await;
+    ids.push(journal::id());
+    ids
+}
+
+async fn make_room(author: RunAuthor) {
+    let spared = list_shown().await;
+    let runs = list_runs().await.unwrap_or_default();
+    let surplus = eviction::select_surplus(&runs, &spared, author);
+    evict(&surplus).await;
+    indexed_db::notify_other_tabs();
+
+    if surplus.iter().any(|run| run.author == RunAuthor::User)
+        && !with_database(|database| replace(&mut database.has_reported_eviction, true))
+        && let Some(run_store) = run_store()
+    {
+        run_store.notify(NoticeKind::Note, say!("run-made-room"));
+    }
+}
+
+async fn evict(runs: &[&StoredRun]) {
+    for run in runs {
+        // It may have been opened since it was selected.
+        if run.id != journal::id() && indexed_db::remove(&run.id).await.is_ok() {
+            journal::forget(&run.id);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Follows the learner's attempt at the goals of the open step, and stores what it achieves.
+
+use super::open_lesson::{AttemptStatus, AttemptTracker, OpenLesson};
+use super::source::{self, AttemptStart};
+use super::store;
+use crate::learn::progress::SubmittedSolution;
+use crate::timeline::Recording;
+use crate::ui::commands::{AllowedCommands, restrict};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::page_state::PageLayout;
+use crate::ui::state::run_store::RunStore;
+use crate::ui::widgets::notices::report_error;
+use std::sync::Arc;
+
+/// The most steps of the run that are examined in one frame.
+const STEPS_MAX: u64 = 4000;
+
+/// The number of events between two saves of the attempt while the run plays.
+const SAVE_EVENTS: u64 = 64;
+/// The key of the tab's attempt. Its value is a line that names the step, and the run.
+const ATTEMPT: &str = "attempt";
+
+/// Begins an attempt.
+pub fn begin(page: &PageHandle, AttemptStart { attempt, actions }: AttemptStart) {
+    store::update_lesson(page, |open| {
+        open.tracker.replace(Some(AttemptTracker { attempt, moves: vec![actions], saved_at: None }));
+        (open.visit.shows_solution, open.visit.status) = (false, AttemptStatus::default());
+        (open.visit.slider_at, open.visit.watched) = (None, None);
+        offer_tools(&page.run_store(), open);
+    });
+}
+
+/// Returns the line that identifies a saved attempt. `None` in an embedded lesson, since all frames of a tab
+/// share its storage.
+fn name_attempt(page: &PageHandle, open: &OpenLesson) -> Option<String> {
+    (page.layout != PageLayout::Embed)
+        .then(|| format!("{} {} {}\n", page.latest().student, open.progress.step, open.progress.lesson))
+}
+
+/// The run with which this tab last worked on the open step.
+pub fn load_attempt(page: &PageHandle, open: &OpenLesson) -> Option<Recording> {
+    serde_json::from_str(page.platform().tab_storage.get(ATTEMPT)?.strip_prefix(&name_attempt(page, open)?)?)
+        .ok()
+}
+
+fn save_attempt(page: &PageHandle, open: &OpenLesson) {
+    if let (Some(name), Ok(run)) =
+        (name_attempt(page, open), serde_json::to_string(&page.run_store().recording()))
+    {
+        page.platform().tab_storage.set(ATTEMPT, &(name + &run));
+    }
+}
+
+/// Restricts the picture's controls and the keyboard shortcuts to the step's tools.
+pub fn offer_tools(run_store: &RunStore, open: &OpenLesson) {
+    // A generated question is about the displayed state, so the learner may not change it.
+    let may_act = open.is_learners_turn() && !open.is_quiz();
+    let mut acts = if may_act { open.step_presentation().tools.clone() } else { Some(Vec::new()) };
+    if let Some(acts) = acts.as_mut().filter(|acts| acts.iter().any(|act| act == "partition")) {
+        acts.extend(["cut-off", "reconnect"].map(String::from));
+    }
+    restrict(run_store, acts.map(|acts| AllowedCommands { commands: acts, task: open.task() }));
+}
+
+/// Whether the displayed run is the one that the attempt tracks.
+pub fn is_watched(run_store: &RunStore, open: &OpenLesson) -> bool {
+    open.tracker.borrow().as_ref().is_some_and(|it| source::is_watched(run_store, &it.attempt))
+}
+
+/// Takes back the last move.
+pub fn undo(page: &PageHandle) {
+    let run_store = &page.run_store();
+    let before = store::lesson(page)
+        .and_then(|open| open.tracker.borrow().as_ref()?.moves.iter().nth_back(1).copied());
+    let mut recording = run_store.recording();
+    let Some(first) = before.and_then(|before| recording.actions.drain(before..).next()) else { return };
+    show(run_store, &Recording { end: first.when, ..recording });
+}
+
+fn show(run_store: &RunStore, recording: &Recording) {
+    report_error(run_store, run_store.load(recording).map(|()| run_store.dismiss_violations()));
+}
+
+/// Checks the run's new events against the goals, and saves the attempt.
+pub fn follow(page: &PageHandle) {
+    let run_store = &page.run_store();
+    let Some(open) = store::lesson(page).filter(|open| {
+        open.pending_question().is_none()
+            && !open.step().goals.is_empty()
+            && open.step_presentation().measure.is_none()
+    }) else {
+        return;
+    };
+
+    let Some(mut tracked) = open.tracker.take() else { return };
+    let (caught_up, actions) = source::follow(run_store, &mut tracked.attempt, STEPS_MAX);
+    let first = tracked.moves[0];
+    tracked.moves.retain(|count| *count < actions || *count == first);
+    tracked.moves.extend((actions > first).then_some(actions));
+    if caught_up {
+        update(page, &open, &tracked);
+    } else {
+        // Continue in the next frame.
+        run_store.request_update();
+    }
+
+    let events = source::events(run_store);
+    let moment = Some((actions, if run_store.is_playing() { events - events % SAVE_EVENTS } else { events }));
+    if !open.visit.shows_solution && tracked.saved_at != moment {
+        tracked.saved_at = moment;
+        save_attempt(page, &open);
+    }
+    open.tracker.replace(Some(tracked));
+}
+
+fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves, .. }: &AttemptTracker) {
+    let run_store = &page.run_store();
+    let (before, watch, kept) = (&open.visit.status, attempt.watch(), &open.step_presentation().kept);
+    let counts = !open.visit.shows_solution && !before.foul;
+    let solution = attempt.solution().filter(|_| counts);
+    let is_new = |goal: &usize| match kept[*goal] {
+        true => counts && watch.reached()[*goal] && !open.is_reached(*goal),
+        false => solution.is_some() && !before.is_met,
+    };
+    let new: Vec<usize> = (0..kept.len()).filter(is_new).collect();
+    let run = (!new.is_empty()).then(|| match solution {
+        Some(solution) if new.iter().all(|goal| !kept[*goal]) => solution.clone(),
+        _ => run_store.recording(),
+    });
+
+    let is_foul = |run: &Recording| {
+        open.task().is_some_and(|it| it.disqualification(run).is_some() || it.succeeds_with_rules_on(run))
+    };
+    let foul = before.foul || run.as_ref().is_some_and(is_foul);
+    let status = AttemptStatus {
+        holds: watch.holds()[..kept.len()].to_vec(),
+        is_met: solution.is_some() && !foul,
+        foul,
+        stuck: source::stuck(run_store, attempt, open).filter(|_| counts),
+        is_begun: source::events(run_store) > attempt.first_event(),
+        can_undo: moves.len() > 1,
+        // What is done after the success costs nothing.
+        moves: if open.is_solved() { before.moves } else { watch.moves() },
+    };
+    if status == *before && run.is_none() {
+        return;
+    }
+
+    store::update_lesson(page, |open| {
+        open.visit.status = status;
+        if let Some(run) = run.clone().filter(|_| !foul) {
+            let from = attempt.first_event();
+            store(
+                run_store,
+                open,
+                SubmittedSolution { step: open.progress.step, goals: new, from, run: Arc::new(run) },
+            );
+        }
+        offer_tools(run_store, open);
+    });
+
+    if let Some(run) = run.filter(|_| !foul && open.presentation.is_format_2) {
+        run_store.pause();
+        // One frame may have gone past the moment of success.
+        if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {
+            show(run_store, &run);
+        }
+    }
+}
+
+fn store(run_store: &RunStore, open: &mut OpenLesson, work: SubmittedSolution) {
+    let new: Vec<_> =
+        work.goals.iter().filter(|goal| !open.is_reached(**goal)).map(|goal| (work.step, *goal)).collect();
+    // Grading replays this run.
+    if !new.is_empty() && open.experiment.is_none() {
+        open.progress.works.push(work);
+    }
+    open.progress.reached.extend(new);
+
+    if open.is_challenge() && open.is_solved() && !open.progress.looked {
+        let score = open.task().and_then(|task| source::score(run_store, &task));
+        open.progress.best = open.progress.best.into_iter().chain(score).min();
+    }
+}

@@ -1,0 +1,149 @@
+//! The plot that an experiment step shows instead of a cluster.
+
+use super::open_lesson::OpenLesson;
+use super::source::RunClip;
+use super::{playback, store};
+use crate::explore::measure::{ExperimentResults, TrialRun};
+use crate::i18n::{LocalizedText, say};
+use crate::learn::progress::{SolutionContent, SubmittedSolution};
+use crate::ui::browser::dom;
+use crate::ui::browser::hooks::clone;
+use crate::ui::commands::{self, CommandButton, CommandTarget};
+use crate::ui::panels::plot::{PlotPanel, use_results};
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::widgets::button::page_button;
+use crate::ui::widgets::localized_html::IntoHtml;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Shows the plot, or a button back to it while one of its trials plays.
+#[component]
+pub fn LessonPlot() -> Html {
+    let page = use_page();
+    let open = use_store(store::get(&page)).read().lesson.clone();
+    let visit = open.as_ref().map(|open| open.visit.clone()).unwrap_or_default();
+    let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
+    let slider_at = open.as_ref().and_then(find_slider_position);
+    let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
+        let begun = measure.as_ref()?.experiment();
+        let moved = |at: &String| begun.as_ref().ok()?.with_slider_at(at).ok();
+        Some(slider_at.as_ref().and_then(moved).map_or(begun, Ok).map(Rc::new))
+    });
+
+    let is_asking = open.as_ref().is_some_and(|open| open.pending_question().is_some());
+    let results = use_results((*experiment).clone().and_then(Result::ok).filter(|_| !is_asking));
+    let complete = results.clone().filter(|results| results.is_complete());
+    use_effect_with(
+        complete,
+        clone!([page], move |results| results.iter().for_each(|it| tick_goals(&page, it))),
+    );
+    use_focus(visit.watched.is_some());
+
+    let on_slide = Callback::from(clone!([page], move |at| {
+        store::update_lesson(&page, |open| open.visit.slider_at = Some(at));
+    }));
+    let on_open = Callback::from(clone!([page], move |(run, point)| watch(&page, run, point)));
+
+    html! {
+        <>
+            <div class="lesson-plot" hidden={visit.watched.is_some()}>
+                if let Some(results) = results {
+                    <PlotPanel {results} {on_slide} {on_open} />
+                } else if let Some(Err(flaw)) = &*experiment {
+                    <p class="trouble" role="alert">{ say!("learn-unreadable", why = flaw.to_string()).into_html() }</p>
+                } else if let Some(Ok(experiment)) = &*experiment {
+                    { draw_waiting(&ExperimentResults::new((**experiment).clone())) }
+                }
+            </div>
+            if let Some(point) = visit.watched {
+                <div class="plot-return">
+                    { page_button(&page, "plot-back", say!("measure-back"), "", return_to_plot) }
+                    <p>{ point.into_html() }</p>
+                    if let Some(act) = commands::named("play") { <CommandButton {act} on={CommandTarget::All} /> }
+                </div>
+            }
+        </>
+    }
+}
+
+/// Returns the slider position set by the learner, or else by the shown solution. A step without goals
+/// inherits the position that solved the previous step.
+fn find_slider_position(open: &OpenLesson) -> Option<String> {
+    let measure = open.step_presentation().measure.as_ref()?;
+    let solution = measure.solution().filter(|_| open.visit.shows_solution).map(String::from);
+    let reached = || {
+        let before = open.progress.step.checked_sub(1).filter(|_| open.step().goals.is_empty())?;
+        let work = open.progress.works.iter().rfind(|work| work.step == before)?;
+        match work.content(&open.presentation.steps[before]) {
+            SolutionContent::Slider { experiment, position } if experiment.has_same_block(measure) => {
+                Some(position.to_string())
+            }
+            _ => None,
+        }
+    };
+    open.visit.slider_at.clone().or(solution).or_else(reached)
+}
+
+/// Draws the experiment's title and legend without results, while the learner predicts them.
+fn draw_waiting(results: &ExperimentResults) -> Html {
+    html! {
+        <div class="plot-waiting">
+            <h3>{ results.title().into_html() }</h3>
+            <ul class="plain">
+                { for results.curves().iter().enumerate().map(|(n, curve)| html! { <li class={format!("curve-{n}")}>{ curve.label().into_html() }</li> }) }
+            </ul>
+            <p>{ say!("measure-predict-first").into_html() }</p>
+            <p class="plot-conditions">{ results.conditions() }</p>
+        </div>
+    }
+}
+
+/// Moves the keyboard focus when a trial opens, and back to the plot when it closes.
+#[hook]
+fn use_focus(is_watching: bool) {
+    let has_watched = use_mut_ref(|| false);
+    use_effect_with(is_watching, move |&is_watching| {
+        let has_lost_focus = gloo_utils::document().active_element().is_none_or(|it| it.tag_name() == "BODY");
+        if is_watching {
+            dom::focus(dom::query("[data-do=plot-back]"));
+        } else if *has_watched.borrow() && has_lost_focus {
+            dom::focus(dom::query(".plot"));
+        }
+        has_watched.replace(is_watching);
+    });
+}
+
+fn watch(page: &PageHandle, TrialRun { recording, from, lasts_us, .. }: TrialRun, point: LocalizedText) {
+    store::update_lesson(page, |open| (open.visit.watched, open.visit.since) = (Some(point), from));
+    playback::play_clip(&page.run_store(), RunClip { recording, from, lasts_us });
+}
+
+fn return_to_plot(page: &PageHandle) {
+    page.run_store().end_walkthrough();
+    page.run_store().pause();
+    store::update_lesson(page, |open| open.visit.watched = None);
+}
+
+/// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
+fn tick_goals(page: &PageHandle, results: &ExperimentResults) {
+    let counts = |open: &OpenLesson| {
+        let is_reached =
+            open.step_presentation().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
+        is_reached && !open.visit.shows_solution && !open.is_solved()
+    };
+    let Some(open) = store::lesson(page).filter(counts) else { return };
+
+    let trial = results.replay(results.curves().len() - 1, 0);
+    let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
+    let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
+    store::update_lesson(page, |open| {
+        open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
+        open.progress.works.push(SubmittedSolution::from_slider(
+            step,
+            goals,
+            slider.at.into(),
+            trial.recording,
+        ));
+    });
+}

@@ -1,0 +1,62 @@
+//! The errors in the lesson file that was added last, as `wavetank lesson check` words them.
+
+use super::library::{AddedFile, LessonLibrary};
+use super::store;
+use crate::i18n::say;
+use crate::ui::jobs::job_hook::use_job;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::JobUpdate;
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::widgets::localized_html::IntoHtml;
+use yew::prelude::*;
+
+#[component]
+pub fn LessonErrors() -> Html {
+    let page = use_page();
+    let added = use_store(page.store::<LessonLibrary>()).read().added.clone();
+    match added {
+        Some((file, AddedFile::Refused { errors, navigation })) if navigation == page.navigations => {
+            draw_errors(&page, &file, &errors, false)
+        }
+        Some((file, AddedFile::Parsed(lesson)))
+            if store::lesson(&page).is_some_and(|open| open.name() == lesson.name) =>
+        {
+            html! { <LessonCheck {file} text={lesson.text} /> }
+        }
+        _ => Html::default(),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct LessonCheckProps {
+    file: String,
+    text: String,
+}
+
+/// Plays the lesson in a worker, while the user can already work in it.
+#[component]
+fn LessonCheck(props: &LessonCheckProps) -> Html {
+    let page = use_page();
+    let news = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
+    match &*news {
+        JobUpdate::Lesson(errors) if !errors.is_empty() => draw_errors(&page, &props.file, errors, true),
+        _ => Html::default(),
+    }
+}
+
+fn draw_errors(page: &PageHandle, file: &str, errors: &[(usize, String)], opened: bool) -> Html {
+    let library = page.store::<LessonLibrary>();
+    let onclick = move |_: MouseEvent| library.update(|library| library.added = None);
+    html! {
+        <section class="panel flaws" role="alert" aria-label={say!("own-flaws").to_string()}>
+            <header>
+                <h2>{ say!("own-flaws-title", file, opened).into_html() }</h2>
+                <button type="button" class="button small" {onclick} aria-label={say!("own-flaws-close").to_string()}>{ say!("learn-close-mark").into_html() }</button>
+            </header>
+            <ul class="plain">
+                { for errors.iter().map(|(line, what)| html! { <li><code>{ format!("{file}:{line}:") }</code>{ " " }{ what }</li> }) }
+            </ul>
+        </section>
+    }
+}

@@ -1,0 +1,77 @@
+//! The controls for choosing an experiment: a list of presets, and a text editor.
+
+use super::address;
+use crate::explore::measure::{Experiment, preset_names};
+use crate::i18n::say;
+use crate::ui::browser::hooks::{clone, use_element};
+use crate::ui::state::hooks::use_page;
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::fields::{on_submit, value_of};
+use crate::ui::widgets::localized_html::IntoHtml;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct PresetListProps {
+    /// The selected preset's name, or empty for the user's own experiment.
+    pub chosen: &'static str,
+}
+
+#[component]
+pub fn PresetList(&PresetListProps { chosen }: &PresetListProps) -> Html {
+    let page = use_page();
+    // Set the value directly: once the user has changed a list, it ignores the attribute `selected`.
+    let node = use_element(chosen, move |list: HtmlSelectElement| list.set_value(chosen));
+    let onchange =
+        move |event: Event| page.show(ScreenRoute::Measure(format!("measure={}", value_of(&event))));
+    let option = |name: &'static str| {
+        html! { <option key={name} value={name} disabled={name.is_empty()}>{ say!("measure-preset", name).into_html() }</option> }
+    };
+    html! {
+        <select ref={node} class="field" aria-label={say!("measure-choose").to_string()} {onchange}>
+            { for preset_names().chain(chosen.is_empty().then_some("")).map(option) }
+        </select>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ExperimentFormProps {
+    pub text: String,
+    /// Why the experiment in the address can't be read.
+    pub failure: Option<String>,
+}
+
+/// The editor for an experiment's text. Invalid text stays in the field, and leaves the plot unchanged.
+#[component]
+pub fn ExperimentForm(ExperimentFormProps { text, failure }: &ExperimentFormProps) -> Html {
+    let page = use_page();
+    let typed = use_state(|| None::<String>);
+    let refusal = use_state(|| None::<String>);
+    let shown = (*typed).clone().unwrap_or_else(|| text.clone());
+
+    let onsubmit =
+        on_submit(clone!([shown, typed, refusal], move || match Experiment::parse_interactive(&shown) {
+            Ok(experiment) => {
+                typed.set(None);
+                refusal.set(None);
+                page.show(address::screen_of(&experiment));
+            }
+            Err(why) => refusal.set(Some(why.to_string())),
+        }));
+    let oninput = move |event: InputEvent| typed.set(Some(value_of(&event)));
+
+    let trouble = (*refusal).clone().or_else(|| failure.clone());
+    let has_failed = *use_memo((), |()| failure.is_some());
+    html! {
+        <details class="measure-form" open={has_failed || failure.is_some()}>
+            <summary>{ say!("measure-change").into_html() }</summary>
+            <form {onsubmit}>
+                <label for="measure-text">{ say!("measure-change-about").into_html() }</label>
+                <textarea id="measure-text" class="field mono" rows={(shown.lines().count() + 1).min(20).to_string()} spellcheck="false"
+                    autocapitalize="off" value={shown.clone()} {oninput} />
+                if let Some(why) = trouble { <p class="trouble" role="alert">{ why }</p> }
+                <button type="submit" class="button primary" data-do="measure">{ say!("measure-run").into_html() }</button>
+            </form>
+        </details>
+    }
+}

@@ -1,0 +1,164 @@
+//! Grades a class in a dialog: a lesson and the students' files in, a table and a workbook out.
+
+use super::grade_table::draw_results;
+use super::grading_store::{GradingStore, GradingSubject};
+use super::server_grades::ServerGrades;
+use crate::collections::sort_by_key;
+use crate::i18n::say;
+use crate::learn::custom_lessons::is_lesson;
+use crate::learn::lesson::TEXT_MAX;
+use crate::ui::browser::files;
+use crate::ui::jobs::job_hook::use_job;
+use crate::ui::jobs::job_runner::WorkerJob;
+use crate::ui::jobs::job_update::{GradeSheet, JobUpdate};
+use crate::ui::screens::learn::{course, library, load};
+use crate::ui::state::hooks::{use_page, use_store};
+use crate::ui::state::page_handle::PageHandle;
+use crate::ui::state::setup::screen_route::ScreenRoute;
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::fields::value_of;
+use crate::ui::widgets::file_picker::file_pickers;
+use crate::ui::widgets::markup::{around, element, join};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use yew::prelude::*;
+
+/// Opens the grading dialog with a lesson, students' files, or both. A lesson is recognised by its content,
+/// but a file inside a folder always counts as a student's.
+pub async fn open_class(page: &PageHandle, all: Vec<File>) {
+    let store = page.store::<GradingStore<File>>();
+    let mut files = Vec::new();
+    for file in all {
+        let name = file.name();
+        if !name.contains('/')
+            && !name.ends_with(".json")
+            && let Ok(text) = files::text(&file, TEXT_MAX).await
+            && is_lesson("", &text)
+        {
+            let job = WorkerJob::Grade(name.clone(), text, None);
+            store.update(|store| store.choose(GradingSubject::Lesson(name), Some(job)));
+        } else {
+            files.push(file);
+        }
+    }
+
+    sort_by_key(&mut files, File::name);
+    store.update(|store| store.set_files(files));
+    page.show(ScreenRoute::Teach);
+}
+
+/// The grading dialog. Closing it discards the students' files.
+#[component]
+pub fn GradesDialog() -> Html {
+    let page = use_page();
+    let store = use_store(page.store::<GradingStore<File>>());
+    let cleared = Rc::clone(&store);
+    use_effect_with((), |()| move || cleared.update(GradingStore::clear));
+
+    let given = store.read();
+    let rows = course::use_rows(&page);
+    let chosen = given.subject.as_ref().map(GradingSubject::value);
+    let known =
+        library::lessons(&page).iter().map(|own| (own.name.clone(), own.title.clone())).collect::<Vec<_>>();
+    let of_course =
+        rows.iter().filter(|row| row.href.is_none()).map(|row| (row.lesson.clone(), row.title.clone()));
+    let mut options: Vec<(String, String)> = known.into_iter().chain(of_course).collect();
+    options.push((GradingSubject::Servers.value().into(), say!("grade-servers").into()));
+    if options.iter().all(|(name, _)| Some(name.as_str()) != chosen) {
+        options.insert(0, (String::new(), chosen.map_or_else(|| say!("grade-choose").into(), String::from)));
+    }
+
+    let option = |(name, title): (String, String)| {
+        html! { <option key={name.clone()} selected={name.is_empty() || Some(name.as_str()) == chosen} value={name.clone()}>{ title }</option> }
+    };
+    let chooser = page.clone();
+    let onchange = move |event: Event| {
+        spawn_local(choose_subject(chooser.clone(), GradingSubject::from_value(value_of(&event))))
+    };
+
+    let files = given.files.clone();
+    let result = match &given.job {
+        Some(Err(why)) => around("p", "trouble", why.clone().into()),
+        Some(Ok(WorkerJob::Servers)) if !files.is_empty() => html! { <ServerGrades {files} /> },
+        Some(Ok(job)) if !files.is_empty() => html! { <LessonGrades job={job.clone()} {files} /> },
+        _ => element(
+            "p",
+            &say!("grade-missing", lesson = given.job.is_none(), files = files.len()).to_string(),
+        ),
+    };
+
+    let on_close = Callback::from(move |()| page.show(ScreenRoute::Course));
+    html! {
+        <Dialog title={say!("grade-title").to_string()} {on_close}>
+            <div class="grades">
+                { element("p", &say!("grade-about").to_string()) }
+                <p class="group">
+                    <select class="field" name="grade-lesson" aria-label={say!("learn-lesson").to_string()} {onchange}>{ join(options.into_iter().map(option).collect()) }</select>
+                    { file_pickers("grade") }
+                </p>
+                { result }
+            </div>
+        </Dialog>
+    }
+}
+
+async fn choose_subject(page: PageHandle, subject: GradingSubject) {
+    let store = page.store::<GradingStore<File>>();
+    let job = (subject == GradingSubject::Servers).then_some(WorkerJob::Servers);
+    store.update(|store| store.choose(subject.clone(), job));
+    if let GradingSubject::Lesson(name) = subject {
+        let text = load::text(&page, &name).await;
+        store.update(|store| store.receive(name, text));
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct LessonGradesProps {
+    job: WorkerJob,
+    files: Vec<File>,
+}
+
+#[component]
+fn LessonGrades(props: &LessonGradesProps) -> Html {
+    let page = use_page();
+    let news = use_job(props.job.clone(), props.files.clone());
+    let (status, details) = match &*news {
+        JobUpdate::Graded(sheet) => (
+            element("p", &sheet.remarks[0]),
+            join(vec![draw_addresses(&page, &props.job, sheet), draw_results(sheet)]),
+        ),
+        JobUpdate::Reading { percent } => {
+            let label = say!("grade-working").to_string();
+            (html! { <progress max="100" value={percent.to_string()} aria-label={label} /> }, Html::default())
+        }
+        JobUpdate::Failed(why) => (around("p", "trouble", why.clone().into()), Html::default()),
+        _ => Default::default(),
+    };
+    html! { <><div role="status">{ status }</div>{ details }</> }
+}
+
+/// Asks where students opened the lesson, if its file's name does not say. A dropped file has no folder.
+fn draw_addresses(page: &PageHandle, job: &WorkerJob, sheet: &GradeSheet) -> Html {
+    let WorkerJob::Grade(name, _, chosen) = job else { return Html::default() };
+    let is_plain = |address: &String| address == name || !address.trim_start_matches("course/").contains('/');
+    if chosen.is_none() && sheet.addresses.len() < 2 && sheet.addresses.iter().all(is_plain) {
+        return Html::default();
+    }
+
+    let option = |address: &String| {
+        html! { <option key={address.clone()} selected={chosen.as_ref() == Some(address)} value={address.clone()}>{ address.clone() }</option> }
+    };
+    let store = page.store::<GradingStore<File>>();
+    let onchange = move |event: Event| {
+        store.update(|store| store.set_address(Some(value_of(&event)).filter(|it| !it.is_empty())))
+    };
+    html! {
+        <p><label>{ say!("grade-address").to_string() }{ " " }
+            <select class="field" name="grade-address" {onchange}>
+                <option value="" selected={chosen.is_none()}>{ say!("grade-address-unknown").to_string() }</option>
+                { join(sheet.addresses.iter().map(option).collect()) }
+            </select>
+        </label></p>
+    }
+}

@@ -1,0 +1,190 @@
+//! Stores the server code that a learner writes. Each edit is saved at once. Code that is replaced as a whole
+//! is kept as an earlier version, and never deleted.
+
+use super::page_handle::ScreenStore;
+use crate::ui::state::store::storage::KeyValueStorage;
+use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
+
+/// A learner's code, earlier versions and passed stages in one programming language.
+#[derive(Clone, Default, PartialEq)]
+struct ServerCode {
+    code: Option<String>,
+    /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
+    earlier: Vec<String>,
+    passed: Vec<CourseStage>,
+}
+
+impl ServerCode {
+    fn replace(&mut self, code: Option<String>) {
+        if let Some(old) = self.code.take().filter(|old| Some(old) != code.as_ref()) {
+            self.earlier.retain(|version| *version != old);
+            self.earlier.insert(0, old);
+        }
+        self.code = code;
+    }
+}
+
+/// The work of this tab, and what the storage held when it was last read or written.
+#[derive(Default)]
+struct SyncedServerCode {
+    own: ServerCode,
+    stored: ServerCode,
+}
+
+fn to_digit(stage: &CourseStage) -> char {
+    char::from(b'0' + *stage as u8)
+}
+
+impl SyncedServerCode {
+    /// Takes the changes of other tabs. If they conflict with unsaved code, that becomes an earlier version.
+    fn read(&mut self, storage: &KeyValueStorage, language: ProgrammingLanguage) {
+        let get = |part: &str| storage.get(&format!("server.{}{part}", language.name));
+        let digits = get(".passed").unwrap_or_default();
+        let new = ServerCode {
+            code: get(""),
+            earlier: get(".earlier").and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default(),
+            passed: CourseStage::ALL.into_iter().filter(|stage| digits.contains(to_digit(stage))).collect(),
+        };
+
+        let SyncedServerCode { own, stored } = self;
+        if new.earlier != stored.earlier {
+            own.earlier.retain(|version| !stored.earlier.contains(version) && !new.earlier.contains(version));
+            own.earlier.extend_from_slice(&new.earlier);
+        }
+
+        if own.code == stored.code {
+            own.code.clone_from(&new.code);
+        } else if new.code != stored.code {
+            own.replace(new.code.clone());
+        }
+
+        if new.passed != stored.passed {
+            own.passed.clone_from(&new.passed);
+        }
+        *stored = new;
+    }
+
+    /// Stores the changes. Stops at the first failure, so code is overwritten only once its earlier version
+    /// is stored.
+    fn write(&mut self, storage: &KeyValueStorage, language: ProgrammingLanguage) -> Option<()> {
+        let set = |part: &str, text: &str| {
+            storage.set(&format!("server.{}{part}", language.name), text).then_some(())
+        };
+        let SyncedServerCode { own, stored } = self;
+        if own.earlier != stored.earlier {
+            set(".earlier", &serde_json::to_string(&own.earlier).ok()?)?;
+            stored.earlier.clone_from(&own.earlier);
+        }
+        if own.code != stored.code {
+            set("", own.code.as_ref()?)?;
+            stored.code.clone_from(&own.code);
+        }
+        if own.passed != stored.passed {
+            set(".passed", &own.passed.iter().map(to_digit).collect::<String>())?;
+            stored.passed.clone_from(&own.passed);
+        }
+        Some(())
+    }
+}
+
+/// One student's code. What a full storage refuses stays in memory, and each change or refresh tries to store it again.
+pub struct LearnerCodeStore {
+    storage: KeyValueStorage,
+    slots: [SyncedServerCode; LANGUAGES.len()],
+}
+
+impl ScreenStore for LearnerCodeStore {
+    const IS_PER_STUDENT: bool = true;
+
+    fn load(storage: KeyValueStorage) -> LearnerCodeStore {
+        let mut store = LearnerCodeStore { storage, slots: Default::default() };
+        store.refresh();
+        store
+    }
+
+    fn refresh(&mut self) {
+        for (slot, language) in self.slots.iter_mut().zip(LANGUAGES) {
+            slot.read(&self.storage, language);
+            slot.write(&self.storage, language);
+        }
+    }
+}
+
+fn find_slot(language: ProgrammingLanguage) -> usize {
+    LANGUAGES.iter().position(|other| *other == language).unwrap_or(0)
+}
+
+impl LearnerCodeStore {
+    /// Whether all changes are in the storage.
+    pub fn is_saved(&self) -> bool {
+        self.slots.iter().all(|slot| slot.own == slot.stored)
+    }
+
+    pub fn written(&self, language: ProgrammingLanguage) -> Option<String> {
+        self.slots[find_slot(language)].own.code.clone()
+    }
+
+    /// Returns the other versions, in the order in which they are restored.
+    pub fn earlier(&self, language: ProgrammingLanguage) -> Vec<String> {
+        let own = &self.slots[find_slot(language)].own;
+        own.earlier.iter().filter(|version| Some(*version) != own.code.as_ref()).cloned().collect()
+    }
+
+    /// Whether the stage passed when it was last tested.
+    pub fn has_passed(&self, language: ProgrammingLanguage, stage: CourseStage) -> bool {
+        self.slots[find_slot(language)].own.passed.contains(&stage)
+    }
+
+    fn change(&mut self, language: ProgrammingLanguage, change: impl FnOnce(&mut ServerCode)) {
+        self.refresh();
+        let slot = &mut self.slots[find_slot(language)];
+        change(&mut slot.own);
+        slot.write(&self.storage, language);
+    }
+
+    /// Stores an edit of `before`. If another tab has changed the code since, its version becomes an earlier one.
+    pub fn edit(&mut self, language: ProgrammingLanguage, before: &str, after: &str) {
+        self.storage.persist();
+        self.change(language, |own| {
+            own.code.take_if(|code| code == before);
+            own.replace(Some(after.into()));
+        });
+    }
+
+    pub fn replace(&mut self, language: ProgrammingLanguage, code: &str) {
+        self.change(language, |own| own.replace(Some(code.into())));
+    }
+
+    /// Replaces the code with imported code, and clears the passed stages.
+    pub fn adopt(&mut self, language: ProgrammingLanguage, code: &str) {
+        self.replace(language, code);
+        self.change(language, |own| own.passed.clear());
+    }
+
+    /// Adds the code from a progress file. The file may be older, so existing code stays current and keeps
+    /// its passed stages.
+    pub fn merge(&mut self, language: ProgrammingLanguage, code: &str) {
+        self.change(language, |own| match &own.code {
+            None => own.code = Some(code.into()),
+            Some(own_code) if own_code == code || own.earlier.iter().any(|version| version == code) => {}
+            Some(_) => own.earlier.insert(0, code.into()),
+        });
+    }
+
+    /// Brings back the latest earlier version. Repeating it leads through all versions, and back to the first.
+    pub fn restore_earlier(&mut self, language: ProgrammingLanguage) {
+        self.change(language, |own| {
+            own.earlier.retain(|version| Some(version) != own.code.as_ref());
+            own.earlier.extend(own.code.take());
+            own.code = own.earlier.first().cloned();
+        });
+    }
+
+    pub fn set_passed(&mut self, language: ProgrammingLanguage, stage: CourseStage, has_passed: bool) {
+        self.change(language, |own| {
+            let passes =
+                |other: &CourseStage| if *other == stage { has_passed } else { own.passed.contains(other) };
+            own.passed = CourseStage::ALL.into_iter().filter(passes).collect();
+        });
+    }
+}

@@ -1,0 +1,286 @@
+//! The root of a tab's state: the open screen, the runs, and the screens' stores. Needs no browser.
+
+use super::page_state::{PageLayout, PageState, PageStateChange};
+use crate::i18n::TextArgument;
+use crate::sim::Setup;
+use crate::timeline::StartState;
+use crate::ui::state::run_store::{NoAutosave, NoticeKind, RunAuthor, RunStore};
+use crate::ui::state::setup::screen_route::{LessonLink, ScreenRoute};
+use crate::ui::state::store::storage::KeyValueStorage;
+use crate::ui::state::store::{ChangeSignal, ChangeSubscriber, ObservableStore, StoreMap, StoreRef};
+use std::cell::{OnceCell, RefCell};
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// The storage key for the number of the current student.
+const STUDENT: &str = "student";
+
+/// The state of a screen.
+pub trait ScreenStore: 'static {
+    /// Whether each student on this computer has one of their own.
+    const IS_PER_STUDENT: bool = false;
+
+    fn load(storage: KeyValueStorage) -> Self;
+
+    /// Reloads after another tab has changed the storage.
+    fn refresh(&mut self) {}
+}
+
+/// The tab's URL and history. An address here is only the query and the fragment.
+pub trait AddressBar {
+    fn address(&self) -> String;
+    fn set_address(&self, address: &str, is_new_entry: bool);
+}
+
+/// The storage and history that the page uses. Tests supply in-memory ones.
+pub struct BrowserServices {
+    pub storage: KeyValueStorage,
+    /// Survives a reload, and is not shared with other tabs.
+    pub tab_storage: KeyValueStorage,
+    pub address_bar: Rc<dyn AddressBar>,
+    pub is_course_site: bool,
+}
+
+struct SharedPageData {
+    platform: BrowserServices,
+    state: StoreRef<Rc<PageState>>,
+    explore: RunStore,
+    lesson: OnceCell<RunStore>,
+    /// The screens' stores, indexed by student. Shared stores belong to student 0.
+    stores: RefCell<Vec<Rc<StoreMap>>>,
+    storage_changed: ChangeSignal,
+}
+
+/// A handle on the page. It dereferences to the state at the time when it was made, so that Yew can compare two handles.
+#[derive(Clone)]
+pub struct PageHandle {
+    owner: Rc<SharedPageData>,
+    state: Rc<PageState>,
+}
+
+impl PartialEq for PageHandle {
+    fn eq(&self, other: &PageHandle) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
+    }
+}
+
+impl Deref for PageHandle {
+    type Target = PageState;
+
+    fn deref(&self) -> &PageState {
+        &self.state
+    }
+}
+
+fn read_student(storage: &KeyValueStorage) -> usize {
+    storage.get(STUDENT).and_then(|number| number.parse::<u8>().ok()).map_or(0, usize::from)
+}
+
+impl PageHandle {
+    /// Creates the page on the screen that the URL names. A lesson opens later, once it has loaded.
+    pub fn new(platform: BrowserServices, explore: RunStore, layout: PageLayout) -> PageHandle {
+        let state = Rc::new(PageState::new(&platform.storage, layout, read_student(&platform.storage)));
+        let owner = SharedPageData {
+            platform,
+            state: ObservableStore::new(Rc::clone(&state)),
+            explore,
+            lesson: OnceCell::new(),
+            stores: RefCell::default(),
+            storage_changed: ChangeSignal::default(),
+        };
+        let page = PageHandle { owner: Rc::new(owner), state };
+        if page.addressed_screen() != ScreenRoute::Explore {
+            page.open_address();
+        }
+        page.latest()
+    }
+
+    /// A handle with the current state.
+    pub fn latest(&self) -> PageHandle {
+        PageHandle { owner: Rc::clone(&self.owner), state: Rc::clone(&self.owner.state.read()) }
+    }
+
+    pub fn changed(&self) -> &ChangeSignal {
+        &self.owner.state.changed
+    }
+
+    pub fn platform(&self) -> &BrowserServices {
+        &self.owner.platform
+    }
+
+    pub fn addressed_screen(&self) -> ScreenRoute {
+        let screen =
+            ScreenRoute::parse(&self.platform().address_bar.address(), self.platform().is_course_site);
+        // An embedded page shows only runs and lessons.
+        if self.layout == PageLayout::Embed && !screen.is_lesson() { ScreenRoute::Explore } else { screen }
+    }
+
+    /// The run of the open screen. Screens without a run show the notices of Explore's.
+    pub fn run_store(&self) -> RunStore {
+        if self.latest().screen.is_lesson() { self.lesson_run_store() } else { self.owner.explore.clone() }
+    }
+
+    /// The run of lessons, which is never listed under *Runs*.
+    pub fn lesson_run_store(&self) -> RunStore {
+        let create = || {
+            RunStore::create(&Setup::new(1, 1), StartState::Empty, &NoAutosave, true)
+                .expect("one server makes a run")
+        };
+        self.owner.lesson.get_or_init(create).clone()
+    }
+
+    /// Opens Explore, and returns its run.
+    pub fn enter_explore(&self) -> RunStore {
+        self.show(ScreenRoute::Explore);
+        self.run_store()
+    }
+
+    /// Opens Explore. From a lesson, copies the lesson's run there and attributes it to `author`.
+    pub fn continue_in_explore(&self, author: RunAuthor) {
+        let document = self.latest().screen.is_lesson().then(|| self.run_store().document());
+        let run_store = self.enter_explore();
+        match document.map(|document| run_store.open_as(author, || run_store.open_document(&document))) {
+            Some(Ok(())) => {
+                run_store.finish_seek();
+                run_store.end_walkthrough();
+                run_store.dismiss_violations();
+            }
+            Some(Err(error)) => self.warn(error.to_string()),
+            None => {}
+        }
+    }
+
+    /// Opens a screen, with a new entry in the history unless the address names it already.
+    pub fn show(&self, screen: ScreenRoute) {
+        if self.addressed_screen() != screen {
+            self.set_address(&screen, true);
+        }
+
+        let before = self.run_store();
+        let is_other = self.latest().screen != screen;
+        // Notices shown while a lesson loaded are about that lesson, so keep them.
+        let keeps_notices = self.latest().loading.is_some() && screen.is_lesson();
+        self.update(|state| state.enter(screen));
+
+        if is_other {
+            before.select(None);
+            if !keeps_notices {
+                before.dismiss_shown();
+            }
+            before.move_notices(&self.run_store());
+            before.set_hidden(true);
+            self.run_store()
+                .set_hidden(!matches!(self.latest().screen, ScreenRoute::Explore | ScreenRoute::Lesson(_)));
+        }
+    }
+
+    pub fn set_address(&self, screen: &ScreenRoute, is_new_entry: bool) {
+        self.platform()
+            .address_bar
+            .set_address(&screen.address(self.platform().is_course_site), is_new_entry);
+    }
+
+    /// Opens the screen that the address names. Without a step, a shared lesson opens where it was left, and any other at its first.
+    pub fn open_address(&self) {
+        match self.addressed_screen() {
+            ScreenRoute::Lesson(link) if link.hash.is_empty() => {
+                self.open_lesson(&link.name, link.step.max(1))
+            }
+            ScreenRoute::Lesson(link) => self.open_link(link),
+            screen => self.show(screen),
+        }
+    }
+
+    /// Shows an error notice on the open screen.
+    pub fn warn(&self, text: impl Into<TextArgument>) {
+        self.run_store().notify(NoticeKind::Error, text);
+    }
+
+    /// Asks for a lesson at a step, counted from 1. With 0 it opens where it was left.
+    pub fn open_lesson(&self, name: &str, step: usize) {
+        self.open_link(LessonLink { name: name.into(), step, hash: String::new() });
+    }
+
+    pub fn cancel_loading(&self) {
+        self.update(|state| state.loading = None);
+    }
+
+    /// Asks for a lesson. The router loads it, and only then opens its screen.
+    pub fn open_link(&self, link: LessonLink) {
+        self.run_store().dismiss_shown();
+        self.update(|state| {
+            state.navigations += 1;
+            state.loading = Some(link);
+        });
+    }
+
+    pub fn dispatch(&self, change: PageStateChange) {
+        let screen = &self.latest().screen;
+        if change == PageStateChange::Console && screen.is_lesson() {
+            // Some tasks need commands, so the lesson's card has a console of its own.
+            return self.update(|state| state.console_requests += 1);
+        }
+
+        let presents_explore = change == PageStateChange::Present(true) && !screen.is_lesson();
+        if (change.needs_explore() || presents_explore) && *screen != ScreenRoute::Explore {
+            if change.is_about_the_run() {
+                self.continue_in_explore(RunAuthor::Page)
+            } else {
+                self.show(ScreenRoute::Explore)
+            }
+        }
+
+        self.update(|state| state.apply(change, &self.platform().storage));
+        if let (PageStateChange::Language, ScreenRoute::Lesson(link)) = (change, &self.latest().screen) {
+            self.open_link(link.clone());
+        }
+    }
+
+    fn update(&self, change: impl FnOnce(&mut PageState)) {
+        self.owner.state.update(|state| change(Rc::make_mut(state)));
+    }
+
+    /// The store of a screen, for the current student.
+    pub fn store<T: ScreenStore>(&self) -> StoreRef<T> {
+        self.store_of(if T::IS_PER_STUDENT { self.latest().student } else { 0 })
+    }
+
+    pub fn store_of<T: ScreenStore>(&self, student: usize) -> StoreRef<T> {
+        self.stores_of(student).get_or_create(|| {
+            let store = ObservableStore::new(T::load(self.platform().storage.for_student(student)));
+            let refreshed = Rc::clone(&store);
+            let subscriber: ChangeSubscriber = Rc::new(move || refreshed.update(T::refresh));
+            self.owner.storage_changed.subscribe(&subscriber);
+            (store, subscriber)
+        })
+    }
+
+    fn stores_of(&self, student: usize) -> Rc<StoreMap> {
+        let mut stores = self.owner.stores.borrow_mut();
+        while stores.len() <= student {
+            stores.push(Rc::default());
+        }
+        Rc::clone(&stores[student])
+    }
+
+    /// Switches all tabs to another student. Returns `false`, and changes nothing, if the choice cannot be
+    /// stored.
+    pub fn switch_student(&self, student: usize) -> bool {
+        let is_stored =
+            u8::try_from(student).is_ok() && self.platform().storage.set(STUDENT, &student.to_string());
+        self.refresh();
+        is_stored
+    }
+
+    /// Reloads all stores after another tab has changed the storage.
+    pub fn refresh(&self) {
+        self.owner.storage_changed.notify();
+        let student = read_student(&self.platform().storage);
+        if student != self.latest().student {
+            if matches!(self.latest().screen, ScreenRoute::Lesson(_) | ScreenRoute::Write(_)) {
+                self.show(ScreenRoute::Course);
+            }
+            self.update(|state| state.student = student);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! Advances virtual time in each animation frame, and notifies subscribers at most once per frame.
+
+use super::{NoticeKind, RunStore};
+use crate::i18n::say;
+use crate::timeline::{EVENTS_MAX, RUN_US_MAX};
+use crate::ui::state::store::ChangeSubscriber;
+use std::rc::Rc;
+
+/// The maximum number of events per frame. The rest wait, so a busy run slows down instead of freezing the
+/// page.
+const EVENTS_PER_FRAME: u64 = 3000;
+/// The maximum real time that one frame catches up on, for example after the tab was hidden.
+const FRAME_MS_MAX: f64 = 50.0;
+/// The least time between two renderings while messages are too fast to follow. Six changes a second are three flashes, the limit of
+/// WCAG 2.3.1.
+const RENDER_INTERVAL_MS: f64 = 170.0;
+/// With this many messages in flight, each frame repaints only one part of the page.
+const CROWDED_MESSAGES: usize = 50;
+/// The order in which parts repaint, one per frame. At 60 frames a second, none waits longer than 100 ms.
+const TURNS: [AnimatedPart; 6] = [
+    AnimatedPart::Messages,
+    AnimatedPart::TermHistory,
+    AnimatedPart::Messages,
+    AnimatedPart::Arcs,
+    AnimatedPart::Messages,
+    AnimatedPart::Text,
+];
+
+/// A part of the page that changes as time passes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnimatedPart {
+    /// The messages in flight.
+    Messages,
+    /// The bar that shows the history of terms.
+    TermHistory,
+    /// The arcs of timers and writes.
+    Arcs,
+    /// The clock, and everything that Yew renders.
+    Text,
+}
+
+/// The timing of one animation frame, as passed to painters.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct AnimationFrame {
+    /// The virtual time of the picture, in microseconds, with fractions.
+    pub view_us: f64,
+    /// Real milliseconds since the frame before, at most `FRAME_MS_MAX`.
+    pub passed_ms: f64,
+    /// With many messages in flight, the only part to repaint. Repainting all would make the frame too slow.
+    pub turn: Option<AnimatedPart>,
+}
+
+impl AnimationFrame {
+    /// Whether this part is brought up to date in this frame.
+    #[must_use]
+    pub fn updates(self, part: AnimatedPart) -> bool {
+        self.turn.is_none_or(|turn| turn == part)
+    }
+}
+
+impl RunStore {
+    /// Calls `callback` when events, the selection or the speed have changed, at most once per frame.
+    #[must_use]
+    pub fn subscribe(&self, callback: impl Fn() + 'static) -> ChangeSubscriber {
+        let subscriber: ChangeSubscriber = Rc::new(callback);
+        self.0.subscribers.subscribe(&subscriber);
+        subscriber
+    }
+
+    /// Calls `painter` in every frame in which time advances or something has changed.
+    #[must_use]
+    pub fn on_frame(&self, painter: impl Fn(AnimationFrame) + 'static) -> Rc<dyn Fn(AnimationFrame)> {
+        let painter: Rc<dyn Fn(AnimationFrame)> = Rc::new(painter);
+        self.0.painters.subscribe(&painter);
+        self.wake();
+        painter
+    }
+
+    /// Notifies subscribers in a later frame. Like the passing of time, this waits for `RENDER_INTERVAL_MS` while messages flow.
+    pub fn request_update(&self) {
+        self.0.revision.set(self.0.revision.get() + 1);
+        self.wake();
+    }
+
+    /// Notifies subscribers of a change in the next frame, at any speed: the user is waiting for it.
+    pub(super) fn request_urgent_update(&self) {
+        self.0.since_notified_ms.set(RENDER_INTERVAL_MS);
+        self.request_update();
+    }
+
+    pub(super) fn wake(&self) {
+        if let Some(frames) = &*self.0.frames.borrow() {
+            frames.wake();
+        }
+    }
+
+    /// Runs one animation frame. Returns whether another one is needed.
+    pub(super) fn frame(&self, passed_ms: f64) -> bool {
+        let passed_ms = passed_ms.clamp(0.0, FRAME_MS_MAX);
+        self.advance_animation(passed_ms);
+        if self.0.pending_seek.get().is_some() {
+            self.continue_seek();
+        } else if self.is_playing() && !self.0.hidden.get() {
+            self.advance(passed_ms);
+        }
+
+        let revision = self.revision();
+        let moment = AnimationFrame { passed_ms, turn: self.next_turn(), ..self.current_frame() };
+        let since_ms = self.0.since_notified_ms.get() + passed_ms;
+        self.0.since_notified_ms.set(since_ms);
+        let waits = (self.is_flow() || !moment.updates(AnimatedPart::Text)) && since_ms < RENDER_INTERVAL_MS;
+        if self.0.notified_revision.get() != revision && !waits {
+            self.0.notified_revision.set(revision);
+            self.0.since_notified_ms.set(0.0);
+            self.0.subscribers.notify();
+        }
+
+        let moment = AnimationFrame { view_us: self.shown_us(), ..moment };
+        self.0.painters.subscribers().for_each(|paint| paint(moment));
+
+        self.is_playing() && !self.0.hidden.get()
+            || self.0.pending_seek.get().is_some()
+            || self.is_animating()
+            || self.0.notified_revision.get() != self.revision()
+    }
+
+    /// Returns a frame for the displayed time, for painting outside the frame loop.
+    #[must_use]
+    pub fn current_frame(&self) -> AnimationFrame {
+        AnimationFrame { view_us: self.shown_us(), passed_ms: 0.0, turn: None }
+    }
+
+    /// Whether so many messages are in flight that parts of the page take turns to repaint.
+    #[must_use]
+    pub fn is_crowded(&self) -> bool {
+        self.is_playing()
+            && !self.is_flow()
+            && self.with_run(|run| run.world().network().flying()) >= CROWDED_MESSAGES
+    }
+
+    fn next_turn(&self) -> Option<AnimatedPart> {
+        let turn = (self.0.turn.get() + 1) % TURNS.len();
+        self.0.turn.set(turn);
+        self.is_crowded().then(|| TURNS[turn])
+    }
+
+    fn advance(&self, passed_ms: f64) {
+        if self.advance_by_steps(passed_ms) {
+            return;
+        }
+        if self.move_start().is_some() && !self.is_manual() {
+            self.reset_animation(None);
+        }
+
+        let speed = self.with_run(|run| self.frame_speed(run.world()));
+        let target_us = self.view_us() + passed_ms * 1000.0 * speed;
+        let (events, now_us, full) = {
+            let mut timeline = self.0.timeline.borrow_mut();
+            let before = timeline.run().world().events();
+            self.run_frame(&mut timeline, speed, (target_us as u64).min(RUN_US_MAX), EVENTS_PER_FRAME);
+            let world = timeline.run().world();
+            let full = world.now_us() >= RUN_US_MAX || world.events() >= EVENTS_MAX;
+            (world.events() - before, world.now_us(), full)
+        };
+
+        // Keep fractions of a microsecond, or the slowest speeds would not be smooth.
+        let close = (target_us - now_us as f64).abs() < 1.0;
+        self.0.view_us.set(if close { target_us } else { now_us as f64 });
+        self.save_position();
+        if events > 0 {
+            self.0.revision.set(self.revision() + 1);
+        }
+
+        self.pause_on_violation();
+        if self.is_walkthrough_over() {
+            self.pause();
+        } else if self.with_timeline(|timeline| timeline.awaits_answers() && !timeline.is_live()) {
+            self.pause();
+            self.notify(NoticeKind::Note, say!("watch-no-more-answers"));
+        }
+        if full {
+            self.pause();
+            self.notify(NoticeKind::Note, say!("run-full"));
+        }
+    }
+}

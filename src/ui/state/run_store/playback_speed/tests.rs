@@ -1,0 +1,210 @@
+//! Tests the automatic speed by playing a run frame by frame, without a browser.
+
+use super::*;
+use crate::kv::Op;
+use crate::raft::{ReadMode, TimerRange};
+use crate::sim::{Action, Setup};
+use crate::timeline::{Run, SeekTarget, StartState};
+use crate::ui::state::run_store::NoAutosave;
+use crate::ui::state::run_store::walkthrough::WalkthroughState;
+
+const FRAME_MS: f64 = 1000.0 / 60.0;
+
+fn run_store(setup: &Setup) -> RunStore {
+    RunStore::create(setup, StartState::Empty, &NoAutosave, true).unwrap()
+}
+
+/// Five servers that all know their leader.
+fn elected(seed: u64) -> RunStore {
+    let run_store = run_store(&Setup::new(5, seed));
+    play_until(&run_store, |world| world.servers().iter().all(|server| server.node.leader().is_some()));
+    run_store
+}
+
+fn act(run_store: &RunStore, action: Action) {
+    run_store.0.timeline.borrow_mut().act(action).unwrap();
+}
+
+fn submit(run_store: &RunStore, op: Op, mode: Option<ReadMode>) {
+    act(run_store, Action::Submit { op, to: None, mode, client: None });
+}
+
+fn leader(run_store: &RunStore) -> ServerId {
+    run_store.with_run(|run| run.world().leader().unwrap().node.id())
+}
+
+fn is_answered(world: &World) -> bool {
+    world.clients()[0].call.is_none()
+}
+
+/// Plays until `is_done` holds, and returns the real seconds that this took.
+fn play_until(run_store: &RunStore, is_done: impl Fn(&World) -> bool) -> f64 {
+    let mut frames = 0;
+    while !run_store.with_run(|run| is_done(run.world())) {
+        run_store.frame(FRAME_MS);
+        frames += 1;
+        assert!(frames < 6000 && !run_store.is_flow());
+    }
+    f64::from(frames) / 60.0
+}
+
+/// Plays for a real minute, and returns whether all of it was at the usual speed.
+fn stays_slow(run_store: &RunStore) -> bool {
+    let before_us = run_store.view_us();
+    for _ in 0..3600 {
+        run_store.frame(FRAME_MS);
+    }
+    (run_store.view_us() - before_us - 60e6 * SPEED_DEFAULT).abs() < 1000.0
+}
+
+#[test]
+fn write_crash_and_write_takes_at_most_twelve_seconds_and_leaves_the_run_as_it_is() {
+    for waits_for_leader in [false, true] {
+        let mut times = Vec::new();
+        for seed in 1..=500 {
+            let run_store = elected(seed);
+            submit(&run_store, Op::put("x", "1"), None);
+            let mut seconds = play_until(&run_store, is_answered);
+            act(&run_store, Action::Crash { server: leader(&run_store) });
+            if waits_for_leader {
+                seconds += play_until(&run_store, |world| world.leader().is_some());
+            }
+            submit(&run_store, Op::put("y", "2"), None);
+            seconds += play_until(&run_store, is_answered);
+            times.push((seconds, seed));
+            run_store.with_run(|run| {
+                assert_eq!(run.world().leader().unwrap().store.get("y"), Some("2"), "seed {seed}");
+                assert_eq!(Run::replay(&run.recording()).unwrap().digest(), run.digest(), "seed {seed}");
+            });
+        }
+        times.sort_by(|one, other| one.0.total_cmp(&other.0));
+        println!("median {:.1} s, longest (s, seed): {:.1?}", times[250].0, &times[495..]);
+        assert!(times[499].0 <= 12.0);
+    }
+}
+
+#[test]
+fn even_the_longest_frames_show_every_message_that_matters_from_its_start() {
+    for seed in 1..=20 {
+        let run_store = run_store(&Setup::new(5, seed));
+        let mut followed = 0;
+        for frame in 0..600 {
+            match frame {
+                200 | 400 => submit(&run_store, Op::put("x", "1"), None),
+                399 => act(&run_store, Action::Crash { server: leader(&run_store) }),
+                _ => {}
+            }
+            let before_us = run_store.view_us();
+            run_store.frame(50.0);
+            let slow_us = 50_000.0 * SPEED_DEFAULT + 1.0;
+            let is_fast = run_store.view_us() - before_us > slow_us;
+            run_store.with_run(|run| {
+                for packet in
+                    run.world().network().packets().filter(|packet| is_significant(run.world(), packet))
+                {
+                    assert!(
+                        !is_fast || packet.name.sent_us == run.world().now_us(),
+                        "seed {seed}: {packet:?}"
+                    );
+                    followed += 1;
+                }
+            });
+        }
+        assert!(followed > 100, "seed {seed}");
+    }
+}
+
+#[test]
+fn an_idle_cluster_is_slow_also_with_a_follower_down_or_cut_off() {
+    let run_store = elected(7);
+    assert!(stays_slow(&run_store));
+    let others: Vec<_> = ServerId::first(5).filter(|id| *id != leader(&run_store)).collect();
+    act(&run_store, Action::Crash { server: others[0] });
+    act(
+        &run_store,
+        Action::Partition { groups: vec![ServerId::first(5).filter(|id| *id != others[1]).collect()] },
+    );
+    submit(&run_store, Op::put("x", "1"), None);
+    play_until(&run_store, |world| {
+        world.servers().iter().filter(|server| server.applied.0 == 1).count() == 3
+    });
+    assert!(stays_slow(&run_store));
+}
+
+#[test]
+fn without_a_majority_nothing_is_fast_forwarded() {
+    for leader_survives in [false, true] {
+        let run_store = elected(7);
+        let leader = leader(&run_store);
+        let mut order: Vec<_> = ServerId::first(5).collect();
+        order.sort_by_key(|id| (*id == leader) == leader_survives);
+        order[..3].iter().for_each(|&server| act(&run_store, Action::Crash { server }));
+        submit(&run_store, Op::put("x", "1"), None);
+        assert!(stays_slow(&run_store));
+    }
+}
+
+#[test]
+fn endless_elections_take_at_least_a_second_each() {
+    let mut setup = Setup::new(5, 7);
+    setup.options.election = TimerRange { min_us: 150_000, max_us: 150_000 };
+    let seconds = play_until(&run_store(&setup), |world| world.servers()[0].node.term().0 > 20);
+    assert!(seconds >= 20.0, "{seconds}");
+}
+
+#[test]
+fn the_heartbeats_that_confirm_a_read_are_slow() {
+    let run_store = elected(7);
+    submit(&run_store, Op::put("x", "1"), None);
+    play_until(&run_store, |world| {
+        is_answered(world) && world.servers().iter().all(|server| server.applied.0 == 1)
+    });
+    submit(&run_store, Op::get("x"), Some(ReadMode::ReadIndex));
+    let before_us = run_store.view_us();
+    let seconds = play_until(&run_store, is_answered);
+    assert!(run_store.view_us() - before_us < seconds * 1e6 * SPEED_DEFAULT + 1000.0);
+}
+
+#[test]
+fn a_speed_that_was_set_is_constant_until_it_is_automatic_again() {
+    let run_store = run_store(&Setup::new(5, 7));
+    run_store.set_speed(SPEED_DEFAULT);
+    assert!(!run_store.is_speed_automatic() && stays_slow(&run_store));
+    run_store.use_automatic_speed();
+    act(&run_store, Action::Crash { server: leader(&run_store) });
+    assert!(run_store.is_speed_automatic() && !stays_slow(&run_store));
+}
+
+/// Goes back to the start, and plays the run as a walkthrough.
+fn replay(run_store: &RunStore) {
+    run_store.0.timeline.borrow_mut().seek(SeekTarget::Events(0), u64::MAX);
+    run_store.0.view_us.set(0.0);
+    let branch = run_store.with_timeline(|timeline| timeline.branch().id());
+    run_store.0.walkthrough.replace(Some(WalkthroughState::new(vec![branch], "replay".into(), 0)));
+}
+
+#[test]
+fn a_replay_that_ends_during_a_wait_stops_at_its_end() {
+    for end_ms in 1..20 {
+        let run_store = elected(7);
+        act(&run_store, Action::Crash { server: leader(&run_store) });
+        submit(&run_store, Op::put("x", "1"), None);
+        run_store.run_for(400_000 + end_ms * 1000);
+        let end = run_store.with_run(|run| run.world().events());
+        replay(&run_store);
+        while run_store.is_playing() {
+            run_store.frame(50.0);
+        }
+        assert_eq!(run_store.with_run(|run| run.world().events()), end);
+    }
+}
+
+#[test]
+fn the_speed_of_a_replay_ends_with_it() {
+    let run_store = elected(7);
+    replay(&run_store);
+    run_store.set_walkthrough_speed_min(0.5);
+    assert_eq!(run_store.speed(), 0.5);
+    run_store.end_walkthrough();
+    assert_eq!((run_store.speed(), run_store.is_speed_automatic()), (SPEED_DEFAULT, true));
+}

@@ -1,0 +1,224 @@
+//! Animates single steps, so that a cause appears before its effect. The run changes at once, and the picture
+//! catches up through copies of it.
+
+use super::RunStore;
+use crate::sim::{Action, PacketName};
+use crate::timeline::Run;
+use crate::ui::browser::preferences::reduced_motion;
+use std::collections::VecDeque;
+
+/// The most actions of one input that are animated. A program that acts faster gets no animation, and pays for no copies.
+const ACTIONS_MAX: usize = 24;
+
+/// What moves in one phase of an animation.
+#[derive(Clone, Debug, PartialEq)]
+pub enum AnimatedMovement {
+    /// A message reaches its receiver, which has not changed yet.
+    Arrive(PacketName),
+    /// New messages leave their senders.
+    Depart(Vec<PacketName>),
+    Drop(Vec<PacketName>),
+    /// Virtual time passes up to the next event, in microseconds.
+    Wait {
+        from_us: f64,
+        to_us: f64,
+    },
+}
+
+impl AnimatedMovement {
+    fn duration_ms(&self) -> f64 {
+        match self {
+            AnimatedMovement::Depart(_) => 550.0,
+            _ => 400.0,
+        }
+    }
+}
+
+struct AnimationPhase {
+    /// The copy of the run that is shown during this phase.
+    run: Run,
+    movement: AnimatedMovement,
+}
+
+#[derive(Default)]
+pub(super) struct StepAnimation {
+    phases: VecDeque<AnimationPhase>,
+    /// How long the first phase has been shown.
+    elapsed_ms: f64,
+    /// How many calls have moved the run since the last frame. They belong to one input.
+    calls: usize,
+    /// The first event of the last input.
+    move_start: Option<u64>,
+}
+
+fn list_new_messages(before: &Run, after: &Run) -> Vec<PacketName> {
+    let names = after.world().network().packets().map(|packet| packet.name);
+    names.filter(|name| before.world().network().packet(*name).is_none()).collect()
+}
+
+impl StepAnimation {
+    fn push(&mut self, run: &Run, movement: AnimatedMovement) {
+        match (self.phases.back_mut().map(|phase| &mut phase.movement), movement) {
+            (Some(AnimatedMovement::Drop(dropped)), AnimatedMovement::Drop(more)) => dropped.extend(more),
+            (_, movement) => self.phases.push_back(AnimationPhase { run: run.clone(), movement }),
+        }
+    }
+
+    /// Adds the phases that lead from one moment of a branch to a later one.
+    fn plan(&mut self, mut run: Run, view_us: f64, end: &Run) {
+        let actions = end.actions().get(run.actions().len()..).unwrap_or_default();
+        let end_us = end.world().now_us() as f64;
+        if end_us > view_us {
+            // Animate the wait only for a single event, since one copy cannot show the states between
+            // several.
+            if end.world().events() == run.world().events() + 1 {
+                self.push(&run, AnimatedMovement::Wait { from_us: view_us, to_us: end_us });
+            }
+            return;
+        }
+
+        if actions.len() > ACTIONS_MAX {
+            return;
+        }
+
+        for (done, stamped) in (1..).zip(actions) {
+            match stamped.action {
+                Action::Deliver { message } => self.push(&run, AnimatedMovement::Arrive(message)),
+                Action::Drop { message } if run.world().is_manual() => {
+                    self.push(&run, AnimatedMovement::Drop(vec![message]))
+                }
+                _ => {}
+            }
+
+            let before = run.clone();
+            if done == actions.len() {
+                run = end.clone();
+            } else if run.act(stamped.action.clone()).is_ok() {
+                run.run_until(run.world().now_us());
+            }
+
+            let sent = list_new_messages(&before, &run);
+            if !sent.is_empty() && run.world().is_manual() {
+                self.push(&run, AnimatedMovement::Depart(sent));
+            }
+        }
+    }
+
+    /// Lets real time pass. Returns whether the picture has changed.
+    fn advance(&mut self, passed_ms: f64) -> bool {
+        self.calls = 0;
+        let Some(phase) = self.phases.front() else { return false };
+        self.elapsed_ms += passed_ms;
+        if self.elapsed_ms >= phase.movement.duration_ms() {
+            self.phases.pop_front();
+            self.elapsed_ms = 0.0;
+        }
+        true
+    }
+}
+
+impl RunStore {
+    /// Calls `read` with the run as the picture shows it, which lags behind during an animation.
+    pub fn with_shown<T>(&self, read: impl FnOnce(&Run) -> T) -> T {
+        let animation = self.0.animation.borrow();
+        let timeline = self.0.timeline.borrow();
+        read(animation.phases.front().map_or_else(|| timeline.run(), |phase| &phase.run))
+    }
+
+    /// Returns the current movement and its eased progress, from 0 to 1.
+    pub fn movement(&self) -> Option<(AnimatedMovement, f64)> {
+        let animation = self.0.animation.borrow();
+        let movement = animation.phases.front()?.movement.clone();
+        let part = animation.elapsed_ms / movement.duration_ms();
+        Some((movement, part * part * (3.0 - 2.0 * part)))
+    }
+
+    pub fn is_animating(&self) -> bool {
+        !self.0.animation.borrow().phases.is_empty()
+    }
+
+    /// The virtual time that the picture shows, in microseconds.
+    pub fn shown_us(&self) -> f64 {
+        match self.is_animating().then(|| self.movement()).flatten() {
+            Some((AnimatedMovement::Wait { from_us, to_us }, part)) => from_us + (to_us - from_us) * part,
+            _ => self.view_us(),
+        }
+    }
+
+    /// The first event of the user's last action or step. `None` once the run has played on.
+    pub fn move_start(&self) -> Option<u64> {
+        self.0.animation.borrow().move_start
+    }
+
+    /// Ends the animation, so that the picture shows the run as it is.
+    pub(super) fn reset_animation(&self, move_start: Option<u64>) {
+        self.0.animation.replace(StepAnimation { move_start, ..StepAnimation::default() });
+    }
+
+    pub(super) fn advance_animation(&self, passed_ms: f64) {
+        if self.0.animation.borrow_mut().advance(passed_ms) {
+            self.request_urgent_update();
+        }
+    }
+
+    /// Calls `forward` to advance the run, and queues its animation. New user input cancels the previous
+    /// animation.
+    pub(super) fn animate<T>(&self, forward: impl FnOnce() -> T) -> T {
+        let mut animation = self.0.animation.take();
+        if animation.calls == 0 || animation.calls >= ACTIONS_MAX {
+            let move_start = Some(self.with_run(|run| run.world().events()));
+            animation = StepAnimation { calls: animation.calls, move_start, ..StepAnimation::default() };
+        }
+        animation.calls += 1;
+
+        // Without frames nothing would end an animation, and a guest's step can't be done again in a copy.
+        let is_seen = self.0.frames.borrow().is_some() && !self.0.hidden.get() && !reduced_motion();
+        let stands_still = self.is_manual() || !self.is_playing();
+        let is_wanted = is_seen && stands_still && animation.calls <= ACTIONS_MAX && !self.has_guests();
+        let before = is_wanted.then(|| (self.with_run(Run::clone), self.view_us(), self.generation()));
+
+        let result = forward();
+        if let Some((run, view_us, _)) = before.filter(|(.., generation)| *generation == self.generation()) {
+            self.with_run(|end| animation.plan(run, view_us, end));
+        }
+        self.0.animation.replace(animation);
+        result
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::{ServerId, Timer};
+    use crate::sim::Setup;
+
+    fn list_terms(run: &Run) -> Vec<u64> {
+        run.world().servers().iter().map(|server| server.node.term().0).collect()
+    }
+
+    #[test]
+    fn a_message_departs_and_arrives_before_its_receiver_changes() {
+        let mut run = Run::new(&Setup::new(3, 1)).unwrap();
+        run.act(Action::Manual { on: true }).unwrap();
+        let start = run.clone();
+        run.act(Action::Fire { server: ServerId::new(1).unwrap(), timer: Timer::Election }).unwrap();
+        run.run_until(0);
+        let requests = list_new_messages(&start, &run);
+        run.act(Action::Deliver { message: requests[0] }).unwrap();
+        run.run_until(0);
+        let reply =
+            list_new_messages(&start, &run).into_iter().filter(|name| !requests.contains(name)).collect();
+
+        let mut animation = StepAnimation::default();
+        animation.plan(start, 0.0, &run);
+        let phases: Vec<_> =
+            animation.phases.iter().map(|it| (it.movement.clone(), list_terms(&it.run))).collect();
+        let expected = [
+            (AnimatedMovement::Depart(requests.clone()), vec![1, 0, 0]),
+            (AnimatedMovement::Arrive(requests[0]), vec![1, 0, 0]),
+            (AnimatedMovement::Depart(reply), list_terms(&run)),
+        ];
+        assert_eq!(phases, expected);
+        assert_eq!(list_terms(&run).iter().sum::<u64>(), 2);
+    }
+}

@@ -1,0 +1,280 @@
+//! Parses and prints a run's setup as a URL query, such as `?servers=5&seed=7&election=150-300&heartbeat=50`.
+//! Times are in milliseconds, and probabilities in percent.
+
+use crate::i18n::{self, say};
+use crate::raft::{Rule, Rules};
+use crate::sim::{Setup, SimOptions, notation};
+use crate::timeline::StartState;
+use crate::ui::labels::clip;
+use crate::ui::state::setup::option_presets::{self, short};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use std::fmt::Write as _;
+
+/// The characters to escape in a query value. The exceptions keep ranges, lists and states readable.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b',')
+    .remove(b':')
+    .remove(b'/')
+    .remove(b' ');
+
+/// The parsed parameters of the page's URL.
+#[derive(Clone, Debug, PartialEq)]
+pub struct UrlQuery {
+    /// The run's setup. Invalid parameters keep their defaults.
+    pub setup: Setup,
+    /// The cluster's initial state.
+    pub start: StartState,
+    /// The page commands to run at startup: `do=diagram`, `do=crash+S1`.
+    pub commands: Vec<String>,
+    /// The example or rule to show: `show=figure-8`.
+    pub show: Option<String>,
+    /// The lesson to open: `lesson=votes`.
+    pub lesson: Option<String>,
+    /// The step at which the example or lesson opens: `step=3`.
+    pub step: usize,
+    /// Whether the page is embedded in another one: `embed`.
+    pub embed: bool,
+    /// Whether the address named a seed.
+    pub has_seed: bool,
+    /// The parameters that were invalid.
+    pub errors: Vec<QueryParameterError>,
+}
+
+/// An invalid URL parameter, which was ignored.
+#[derive(Clone, Debug, PartialEq)]
+pub struct QueryParameterError {
+    pub name: String,
+    /// The given value, shortened if it is long.
+    pub value: String,
+    /// Why the value is invalid, as a clause without a full stop.
+    pub why: String,
+}
+
+/// Formats the error as a message for the user.
+impl From<QueryParameterError> for String {
+    fn from(QueryParameterError { name, value, why }: QueryParameterError) -> String {
+        say!("panel-address-trouble", name, value, why).into()
+    }
+}
+
+/// Parses a URL query, with or without its `?`. The seed defaults to 1.
+#[must_use]
+pub fn parse(query: &str) -> UrlQuery {
+    let mut wanted = UrlQuery {
+        setup: Setup::new(5, 1),
+        start: StartState::Empty,
+        commands: Vec::new(),
+        show: None,
+        lesson: None,
+        step: 0,
+        embed: false,
+        has_seed: false,
+        errors: Vec::new(),
+    };
+
+    let pairs: Vec<(String, String)> = query
+        .trim_start_matches('?')
+        .split('&')
+        .filter(|pair| !pair.is_empty())
+        .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
+        .map(|(name, value)| (decode(name), decode(value)))
+        .collect();
+
+    // An experiment parses its own parameters.
+    if pairs.iter().any(|(name, _)| name == "measure") {
+        return wanted;
+    }
+
+    // Apply presets first, so that other parameters override them in any order.
+    let (presets, rest): (Vec<_>, Vec<_>) = pairs.into_iter().partition(|(name, _)| name == "preset");
+    for (name, value) in presets.into_iter().chain(rest) {
+        let mut changed = wanted.clone();
+        let result = apply_parameter(&mut changed, &name, value.trim())
+            .and_then(|()| changed.setup.check_new().map_err(String::from));
+        match result {
+            Ok(()) => wanted = changed,
+            Err(why) => wanted.errors.push(QueryParameterError { value: clip(&value, 41), name, why }),
+        }
+    }
+    wanted
+}
+
+fn apply_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(), String> {
+    if name != "seed" {
+        return apply_other_parameter(wanted, name, value);
+    }
+    wanted.setup.seed = value.parse()?;
+    wanted.has_seed = true;
+    Ok(())
+}
+
+fn apply_other_parameter(wanted: &mut UrlQuery, name: &str, value: &str) -> Result<(), String> {
+    let Setup { servers, options, rules_off, .. } = &mut wanted.setup;
+    match name {
+        "preset" => {
+            *options = option_presets::preset(&value.to_ascii_lowercase(), options).ok_or_else(|| {
+                say!("panel-enter-preset", all = i18n::all(option_presets::PRESETS)).to_string()
+            })?;
+        }
+        "servers" => *servers = value.parse().map_err(|_| say!("panel-servers-range").to_string())?,
+        "off" => {
+            let names = value.split(',').map(str::trim).filter(|name| !name.is_empty());
+            let rules: Vec<Rule> = names.map(str::parse).collect::<Result<_, String>>()?;
+            *rules_off = Rules::without(&rules);
+        }
+        "do" => wanted.commands.push(value.to_owned()),
+        "show" => wanted.show = Some(value.to_owned()),
+        "write" | "learn" | "explore" | "grade" | "import" => {}
+        "lesson" => wanted.lesson = Some(value.to_owned()),
+        "step" => wanted.step = value.parse().map_err(|_| say!("panel-step-number").to_string())?,
+        "embed" => wanted.embed = !matches!(value, "0" | "no" | "off"),
+        "state" => {
+            let text = notation::start_text_with_terms(value);
+            *servers = notation::parse(&text)?.len() as u8;
+            wanted.start = StartState::State(text);
+        }
+        _ => match option_presets::rows()
+            .find(|row| [row.name, short(row.name)].iter().any(|it| it.eq_ignore_ascii_case(name)))
+        {
+            Some(row) => row.set(options, value)?,
+            None => {
+                let others = [
+                    "servers", "seed", "preset", "off", "state", "do", "show", "lesson", "step", "embed",
+                    "lang",
+                ]
+                .into_iter();
+                let names = i18n::all(others.chain(option_presets::rows().map(|row| short(row.name))));
+                return Err(say!("panel-unknown-option", names).into());
+            }
+        },
+    }
+    Ok(())
+}
+
+/// Returns a setup's URL query: the servers, the seed, and every value that differs from its default.
+#[must_use]
+pub fn print(setup: &Setup, start: &StartState) -> String {
+    let Setup { servers, seed, options, rules_off } = setup;
+    let default = SimOptions::default();
+    let mut query = format!("?servers={servers}&seed={seed}");
+    let mut add = |name: &str, changed: bool, value: String| {
+        if changed {
+            let _ = write!(query, "&{name}={}", encode(&value));
+        }
+    };
+
+    for row in option_presets::rows() {
+        let value = row.get(options);
+        add(short(row.name), value != row.get(&default), value);
+    }
+
+    let off: Vec<&str> = rules_off.off().map(Rule::name).collect();
+    add("off", !off.is_empty(), off.join(","));
+    if let Some(text) = start.shorthand() {
+        add("state", true, text.into());
+    }
+    query
+}
+
+/// Decodes a query value: percent escapes, and `+` for a space.
+#[must_use]
+pub fn decode(text: &str) -> String {
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
+}
+
+/// Encodes a query value: percent escapes, and `+` for a space.
+#[must_use]
+pub fn encode(text: &str) -> String {
+    utf8_percent_encode(text, ESCAPED).to_string().replace(' ', "+")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::Seed;
+
+    #[test]
+    fn values_are_percent_encoded_and_broken_escapes_stay() {
+        let text = "a-._,:/ +&%é";
+        assert_eq!(encode(text), "a-._,:/+%2B%26%25%C3%A9");
+        assert_eq!(decode(&encode(text)), text);
+        assert_eq!(decode("5%+1%zz%FF%"), "5% 1%zz\u{fffd}%");
+    }
+
+    #[test]
+    fn an_empty_address_is_the_default() {
+        for query in ["", "?", "?&"] {
+            let wanted = parse(query);
+            assert_eq!((wanted.setup, wanted.start), (Setup::new(5, 1), StartState::Empty));
+            assert_eq!(wanted.errors, []);
+        }
+    }
+
+    #[test]
+    fn what_the_address_says_is_what_the_run_gets() {
+        let query = "?servers=7&seed=18446744073709551615&election=100-200.5&heartbeat=25&latency=3&loss=2.5%25\
+                     &duplicate=1&fsync=0-4&noop=yes&backtrack=hints&workload=20";
+        let wanted = parse(query);
+        assert_eq!(wanted.errors, []);
+        let Setup { servers, seed, options, .. } = wanted.setup;
+        assert_eq!((servers, seed), (7, Seed(u64::MAX)));
+        assert_eq!((options.election.min_us, options.election.max_us), (100_000, 200_500));
+        assert_eq!((options.link.latency.min_us, options.link.latency.max_us), (3000, 3000));
+        assert_eq!((options.link.loss_ppm, options.link.duplicate_ppm), (25_000, 10_000));
+        assert_eq!((options.heartbeat_us, options.workload_every_us), (25_000, 20_000));
+        assert!(options.noop && options.backtracking == crate::raft::Backtracking::ConflictHints);
+    }
+
+    #[test]
+    fn what_is_printed_reads_back() {
+        for query in [
+            "?servers=5&seed=1",
+            "?servers=9&seed=7&election=100-200&heartbeat=25.5&noop=yes&preVote=yes&backtrack=hints&window=8\
+             &snapshotEvery=10&reads=readIndex&drift=0.5&workload=100&latency=1-2&loss=0.5&duplicate=100&fsync=3",
+            "?servers=2&seed=3&state=S1:L2+12+c1+/+S2:F2+1",
+        ] {
+            let UrlQuery { setup, start, errors: troubles, .. } = parse(query);
+            assert_eq!(troubles, []);
+            assert_eq!(print(&setup, &start), query);
+        }
+    }
+
+    #[test]
+    fn what_makes_no_sense_is_a_sentence_and_the_rest_is_used() {
+        let table = [
+            ("servers=10", "servers"),
+            ("servers=none", "1 to 9 servers"),
+            ("seed=-1", "not a seed"),
+            ("election=300-150", "reversed"),
+            ("election=abc", "150-300"),
+            ("heartbeat=", "milliseconds"),
+            ("heartbeat=1e9", "milliseconds"),
+            ("loss=101", "0 to 100"),
+            ("loss=x", "a percentage"),
+            ("window=-1", "whole number"),
+            ("noop=maybe", "noop=yes"),
+            ("backtrack=fast", "backtrack=step"),
+            ("preset=fast", "paper, raftscope"),
+            ("reads=fast", "reads=local"),
+            ("state=S2", "S1 comes next"),
+            ("off=gravity", "no rule"),
+            ("color=red", "can be set: servers"),
+            ("state=%3Cscript%3E", "not a server"),
+        ];
+        for (pair, expected) in table {
+            let wanted = parse(&format!("?{pair}&seed=4"));
+            assert_eq!(wanted.errors.len(), 1, "{pair}");
+            assert!(wanted.errors[0].why.contains(expected), "{pair}: {}", wanted.errors[0].why);
+            assert_eq!(wanted.setup, Setup::new(5, 4), "{pair}");
+        }
+    }
+
+    #[test]
+    fn a_preset_comes_first_wherever_it_stands() {
+        let wanted = parse("?heartbeat=20&preset=raftscope");
+        assert_eq!(wanted.setup.options, SimOptions { heartbeat_us: 20_000, ..SimOptions::raftscope() });
+    }
+}

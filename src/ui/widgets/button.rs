@@ -1,0 +1,38 @@
+//! An ordinary button.
+
+use super::localized_html::IntoHtml;
+use crate::i18n::LocalizedText;
+use crate::ui::state::page_handle::PageHandle;
+use yew::prelude::*;
+
+/// Renders a button with `name` as its `data-do` attribute, and the classes `button` and `class`.
+pub fn button(
+    name: &'static str,
+    label: LocalizedText,
+    class: &'static str,
+    onclick: impl Fn() + 'static,
+) -> Html {
+    render(name, label, class, Callback::from(move |_| onclick()))
+}
+
+/// Like [`button`], for a handler that needs the page.
+pub fn page_button(
+    page: &PageHandle,
+    name: &'static str,
+    label: LocalizedText,
+    class: &'static str,
+    onclick: impl Fn(&PageHandle) + 'static,
+) -> Html {
+    let page = page.clone();
+    button(name, label, class, move || onclick(&page))
+}
+
+/// Not generic, so that the page has one copy of the markup.
+fn render(
+    name: &'static str,
+    label: LocalizedText,
+    class: &'static str,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" class={classes!("button", class)} data-do={name} {onclick}>{ label.into_html() }</button> }
+}

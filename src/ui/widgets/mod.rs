@@ -1,0 +1,15 @@
+//! Shared widgets: buttons, dialogs, fields, menus, tabs and tooltips.
+
+pub mod button;
+pub mod dialog;
+pub mod fields;
+pub mod file_picker;
+pub mod glossary_tooltip;
+pub mod link_field;
+pub mod localized_html;
+pub mod markup;
+pub mod menu;
+pub mod notices;
+pub mod nowrap_durations;
+pub mod popover;
+pub mod tabs;

@@ -1,0 +1,212 @@
+//! Tests patched Python solutions in every timer style: legal variants pass, harmless deviations get notes,
+//! and mistakes are diagnosed.
+
+use crate::patches::{SolutionPatch, read};
+use crate::{LIMIT, process, stage};
+use wavetank_guest::page_jobs::{JudgeJob, JudgeReply};
+use wavetank_guest::{CourseStage, GuestTestSuite};
+
+fn variants() -> Vec<SolutionPatch> {
+    read(include_str!("variants.txt"))
+}
+
+fn mistakes() -> Vec<SolutionPatch> {
+    read(include_str!("mistakes.txt"))
+}
+
+fn habits() -> Vec<SolutionPatch> {
+    read(include_str!("habits.txt"))
+}
+
+#[test]
+fn every_patch_applies() {
+    assert!(variants().len() >= 14 && mistakes().len() >= 40);
+    for patch in variants().iter().chain(&mistakes()).chain(&habits()) {
+        assert_ne!(patch.source(), include_str!("solution.py"), "{}", patch.name);
+    }
+}
+
+#[test]
+fn a_suite_that_stops_early_gives_the_same_verdict() {
+    let mistake = mistakes().into_iter().find(|it| it.checks[0] == "truncateOnlyOnConflict").unwrap();
+    let start = process(&mistake.command());
+    let all = stage(&GuestTestSuite::new(&start, LIMIT, 2), CourseStage::Follow, 0);
+    let early = stage(&GuestTestSuite::new(&start, LIMIT, 1).stopping_early(), CourseStage::Follow, 0);
+    assert!(early.drills < all.drills, "{} drills", early.drills);
+    assert_eq!(early.failure.unwrap(), all.failure.unwrap());
+}
+
+#[test]
+fn the_picture_of_a_leaders_step_has_the_index_that_it_changed() {
+    let mistake = mistakes().into_iter().find(|it| it.name == "nextIndexFallsBelowOne").unwrap();
+    let start = process(&mistake.command());
+    let suite = GuestTestSuite::new(&start, LIMIT, 2).stopping_early();
+    let JudgeReply::Failed(report) = JudgeJob::Test(vec![CourseStage::Commit]).run(&suite, &|_| ()) else {
+        panic!("it passes")
+    };
+    let lines = &report.picture[2].lines;
+    assert!(lines[0].starts_with("next_index[S") && lines[0].ends_with("]: 1 → 0"), "{lines:?}");
+}
+
+mod slow {
+    use super::*;
+    use crate::patches::{OTHER_STYLES, PLAIN, TimerStyle};
+    use crate::{assert_sample_passes, is_long, passed_steps, sample};
+    use wavetank_guest::StageOutcome;
+
+    /// Returns the timer styles for the nth patch: all in the long tier, and otherwise one for a sample of
+    /// the patches.
+    fn styles(nth: usize, every: usize) -> Vec<TimerStyle> {
+        let sampled = nth.is_multiple_of(every).then_some(OTHER_STYLES[nth / every % OTHER_STYLES.len()]);
+        if is_long() { OTHER_STYLES.into() } else { sampled.into_iter().collect() }
+    }
+
+    /// Plays a sample of the stage, and the whole stage if that is not enough. The long tier always plays it whole.
+    fn play_until(
+        suite: &GuestTestSuite,
+        one: CourseStage,
+        seed: u64,
+        is_enough: impl Fn(&StageOutcome) -> bool,
+    ) -> StageOutcome {
+        if !is_long() {
+            let outcome = sample(suite, one, seed, 0);
+            if is_enough(&outcome) {
+                return outcome;
+            }
+        }
+        stage(suite, one, seed)
+    }
+
+    fn fails_with(outcome: &StageOutcome, checks: &[String]) -> bool {
+        outcome.failure.as_ref().is_some_and(|failure| checks.contains(&failure.verdict.check))
+    }
+
+    /// Tests a planted mistake. Returns the number of inputs in its report, or why the verdict is wrong.
+    fn find_mistake(mistake: &SolutionPatch, style: TimerStyle, seed: u64) -> Result<usize, String> {
+        let SolutionPatch { name, checks, stage, .. } = mistake;
+        let start = process(&mistake.styled_command(style));
+        let suite = GuestTestSuite::new(&start, LIMIT, 1).stopping_early();
+        match play_until(&suite, stage.expect(name), seed, |it| fails_with(it, checks)).failure {
+            Some(failure) if checks.contains(&failure.verdict.check) => Ok(failure.inputs),
+            Some(failure) => Err(format!("{name}, {style:?}, seed {seed}: {}", failure.to_terminal_text())),
+            None => Err(format!("{name}, {style:?}, seed {seed}: it passes")),
+        }
+    }
+
+    #[track_caller]
+    fn assert_all_found(results: impl Iterator<Item = Result<usize, String>>) -> Vec<usize> {
+        let (right, wrong): (Vec<_>, Vec<_>) = results.partition(Result::is_ok);
+        assert!(wrong.is_empty(), "{}", Vec::from_iter(wrong.into_iter().filter_map(Result::err)).join("\n"));
+        right.into_iter().flatten().collect()
+    }
+
+    #[test]
+    fn legal_variants_pass() {
+        for (seed, variant) in (0..).zip(variants()) {
+            let start = process(&variant.command());
+            if seed == 0 || is_long() {
+                assert_sample_passes(&variant.name, &start, seed);
+                continue;
+            }
+            let suite = GuestTestSuite::new(&start, LIMIT, 1);
+            for one in [variant.stage.expect(&variant.name), CourseStage::Storm] {
+                assert!(passed_steps(&variant.name, sample(&suite, one, seed, 5)) > 100, "{}", variant.name);
+            }
+        }
+    }
+
+    #[test]
+    fn legal_variants_pass_in_other_styles() {
+        let drills = if is_long() { 20 } else { 2 };
+        for (nth, variant) in variants().iter().enumerate() {
+            for style in styles(nth, 8) {
+                let start = process(&variant.styled_command(style));
+                let suite = GuestTestSuite::new(&start, LIMIT, 1);
+                for one in CourseStage::ALL {
+                    passed_steps(&format!("{}, {style:?}", variant.name), sample(&suite, one, 0, drills));
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn each_mistake_is_named_in_its_own_stage_with_a_short_script() {
+        let (mistakes, seeds) = (mistakes(), 0..if is_long() { 10 } else { 1 });
+        let results =
+            seeds.flat_map(|seed| mistakes.iter().map(move |mistake| find_mistake(mistake, PLAIN, seed)));
+        let mut inputs = assert_all_found(results);
+        inputs.sort_unstable();
+        println!(
+            "{} mistakes named; the median script has {} inputs",
+            inputs.len(),
+            inputs[inputs.len() / 2]
+        );
+        assert!(inputs[inputs.len() / 2] <= 3, "{inputs:?}");
+    }
+
+    #[test]
+    fn no_earlier_stage_blames_something_else() {
+        for mistake in mistakes().iter().step_by(if is_long() { 1 } else { 20 }) {
+            let start = process(&mistake.command());
+            let suite = GuestTestSuite::new(&start, LIMIT, 1).stopping_early();
+            let failure = CourseStage::ALL.into_iter().find_map(|one| {
+                play_until(&suite, one, 0, |it| it.failure.is_some() || Some(one) != mistake.stage).failure
+            });
+            let failure = failure.expect(&mistake.name);
+            assert!(
+                mistake.checks.contains(&failure.verdict.check),
+                "{}: {}",
+                mistake.name,
+                failure.to_terminal_text()
+            );
+        }
+    }
+
+    #[test]
+    fn mistakes_get_the_same_verdict_in_other_styles() {
+        let mistakes = mistakes();
+        // Mistakes with timers are always tried with polling too, since polling changes how they show.
+        let is_about_timers = |mistake: &SolutionPatch| mistake.checks[0].contains("Time");
+        let styles = |nth, mistake| {
+            if is_about_timers(mistake) && !is_long() { vec![OTHER_STYLES[0]] } else { styles(nth, 6) }
+        };
+        let results = mistakes.iter().enumerate().flat_map(|(nth, mistake)| {
+            styles(nth, mistake).into_iter().map(|style| find_mistake(mistake, style, 0))
+        });
+        assert_all_found(results);
+    }
+
+    #[test]
+    fn a_habit_is_a_note_unless_the_tests_are_strict() {
+        for (nth, habit) in habits().iter().enumerate() {
+            let SolutionPatch { name, checks, stage: Some(own), .. } = habit else {
+                panic!("{}", habit.name)
+            };
+            for style in [PLAIN].into_iter().chain(styles(nth, 4)) {
+                let start = process(&habit.styled_command(style));
+                let outcome = play_until(&GuestTestSuite::new(&start, LIMIT, 1), *own, 0, |it| {
+                    it.failure.is_some() || it.notes.iter().any(|note| note.check == checks[0])
+                });
+                let notes = outcome.notes.clone();
+                passed_steps(&format!("{name}, {style:?}"), outcome);
+                let note = notes.iter().find(|note| note.check == checks[0]).expect(name);
+                assert_eq!(note.cost.contains("safe only among"), name == "commitsUpToOwnLength");
+                let suite = GuestTestSuite::new(&start, LIMIT, 1).strict().stopping_early();
+                let strict = play_until(&suite, *own, 0, |it| fails_with(it, checks));
+                assert_eq!(strict.failure.expect(name).verdict.check, checks[0], "{name}, {style:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn clusters_with_a_habit_get_through_storms() {
+        for (nth, habit) in (1..).zip(habits()) {
+            let start = process(&habit.command());
+            let suite = GuestTestSuite::new(&start, LIMIT, 1);
+            let seeds = if is_long() { 0..2000 } else { nth..nth + 1 };
+            let steps: u64 =
+                seeds.clone().map(|seed| passed_steps(&habit.name, suite.test_fault_run(seed, true))).sum();
+            println!("{}: no error in {} storms, {steps} steps", habit.name, seeds.count());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Tests every pair of fifteen features together, in three orders, with twenty random runs each. Each feature
+//! is well tested alone, but bugs hide in their interactions.
+//!
+//! A feature is either an **option** (PreVote, CheckQuorum, stickiness, lease, ReadIndex, catch-up,
+//! snapshots, sessions, the no-op, pipelining) or an **operation** (a transfer, a single change, a joint
+//! change, a pause, clock drift). The three orders are:
+//!
+//! - *Both on*: options are set from the start, and operations are repeated once there is a leader.
+//! - *The first switched on while running*: the second is on from the start, and already in use when the
+//!   first is set for all servers, or first performed.
+//! - *The second switched on while running*: the reverse.
+//!
+//! Several times in a run, both features are exercised at nearly the same moment ([`feature_actions`]). An option is
+//! exercised by the situation that it exists for: an isolated leader for CheckQuorum, a new server for
+//! catch-up, reads for ReadIndex. Other options are random. Other operations are not performed, apart from
+//! one or two short faults that any cluster survives. Then all faults are healed, and the cluster runs
+//! undisturbed.
+//!
+//! What has to hold ([`leadership`], [`transfers`], [`client_replies`]):
+//!
+//! - with PreVote, CheckQuorum and stickiness on, a leader that in every election timeout hears a majority of the
+//!   configuration in force, is not asked to hand over and does not leave the configuration, keeps leading.
+//!   Otherwise, where a majority is up and connected, some server leads within five election timeouts;
+//! - a transfer to a server that is reachable and caught up ends with it leading, if no message is lost and nobody
+//!   times out meanwhile; else some server leads within two election timeouts, split votes not counted;
+//! - a client's request ends in bounded time, if only by the client knowing that the outcome is unknown; what an
+//!   administrator is told is true ([`administration`]);
+//! - the checker finds nothing.
+//!
+//! Each combination counts how often each premise held, and fails if one never did.
+//!
+//! `WAVETANK_STORMS=400` sets the runs for each combination (200 with `WAVETANK_LONG`).
+//! `WAVETANK_CELL='transfer × joint'` selects combinations by name, and `WAVETANK_STORM=17` a single run. The
+//! recording of a failed run is saved in `target/seams`.
+
+mod administration;
+mod client_replies;
+mod fault_run;
+mod feature_actions;
+mod features;
+mod leadership;
+mod observer;
+mod transfers;
+
+use fault_run::{CombinationRunResult, run_combination};
+use features::{FeatureCombination, RaftFeature};
+use observer::PremiseCounts;
+use std::time::Instant;
+use wavetank::explore::{for_seeds, threads};
+
+const STORMS: u64 = 20;
+
+/// A number from the environment, if it is set.
+fn number(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|text| text.parse().expect("the variable holds a number"))
+}
+
+fn storms() -> std::ops::Range<u64> {
+    let usual =
+        if std::env::var_os("WAVETANK_LONG").is_some() { 10 * STORMS } else { crate::common::seeds(STORMS) };
+    match number("WAVETANK_STORM") {
+        Some(storm) => storm..storm + 1,
+        None => 0..number("WAVETANK_STORMS").unwrap_or(usual),
+    }
+}
+
+/// The results of all runs of one feature combination.
+#[derive(Default)]
+struct CombinationResults {
+    storms: u64,
+    held: PremiseCounts,
+    failed: Vec<(u64, String)>,
+}
+
+impl CombinationResults {
+    fn add(&mut self, storm: u64, told: CombinationRunResult) {
+        self.storms += 1;
+        self.held.add(&told.held);
+        self.failed.extend(told.wrong.map(|wrong| (storm, wrong)));
+    }
+
+    /// Returns the premises that must hold at least once for this combination, but never did.
+    fn never_held(&self, cell: FeatureCombination) -> Vec<&'static str> {
+        let hands_over = cell.has(RaftFeature::Transfer);
+        let premises = [
+            ("a leader that is heard", self.held.reigns),
+            ("a majority without a leader", self.held.unled),
+            ("a request", self.held.requests),
+            ("a transfer that nothing disturbs", if hands_over { self.held.transfers } else { 1 }),
+        ];
+        premises.into_iter().filter(|(_, times)| *times == 0).map(|(premise, _)| premise).collect()
+    }
+}
+
+#[test]
+fn every_two_features_work_together() {
+    let wanted = std::env::var("WAVETANK_CELL").unwrap_or_default();
+    let cells: Vec<FeatureCombination> =
+        FeatureCombination::all().filter(|cell| cell.to_string().contains(&wanted)).collect();
+    let (storms, began) = (storms(), Instant::now());
+    let each = storms.end - storms.start;
+    let mut rows: Vec<CombinationResults> = cells.iter().map(|_| CombinationResults::default()).collect();
+    for_seeds(
+        0..cells.len() as u64 * each,
+        threads(),
+        |n| run_combination(cells[(n / each) as usize], storms.start + n % each),
+        |n, told| {
+            rows[(n / each) as usize].add(storms.start + n % each, told);
+            true
+        },
+    );
+    let mut wrong = Vec::new();
+    for (cell, row) in cells.iter().zip(&rows) {
+        println!("{cell}: {} storms, {} failed; {}", row.storms, row.failed.len(), row.held);
+        wrong.extend(row.failed.iter().map(|(storm, told)| format!("{cell}, storm {storm}: {told}")));
+        // With fewer runs, a premise may never hold just by chance.
+        if each >= STORMS {
+            wrong.extend(row.never_held(*cell).iter().map(|premise| format!("{cell}: never {premise}")));
+        }
+    }
+    println!("{} cells, {} storms each, in {:.1} s", cells.len(), each, began.elapsed().as_secs_f64());
+    assert!(!cells.is_empty(), "no cell is called ‘{wanted}’");
+    assert!(wrong.is_empty(), "{} things went wrong:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+#[test]
+fn the_table_has_each_pair_in_three_ways() {
+    let names: std::collections::BTreeSet<String> =
+        FeatureCombination::all().map(|cell| cell.to_string()).collect();
+    assert_eq!((FeatureCombination::all().count(), names.len()), (315, 315));
+    assert!(names.contains("checkQuorum × joint, joint later"), "{names:?}");
+}

@@ -1,0 +1,241 @@
+//! The observer of a test run, which combines Raft's checker with the checks on leaders, transfers and
+//! clients.
+
+use super::administration;
+use super::client_replies::ClientReplyCheck;
+use super::leadership::{ElectionDeadlineCheck, LeaderStabilityCheck};
+use super::transfers::TransferCheck;
+use std::fmt;
+use wavetank::check::{Property, PropertyChecker, Violation};
+use wavetank::raft::{Guard, GuardObserver, MAX_SERVERS, RoleName, ServerSet, Term, quorum};
+use wavetank::sim::{Action, Event, EventKind, Server, SimOptions, StepReport, World, WorldObserver};
+
+/// How often each check's premise held, which shows that the check was not vacuous.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PremiseCounts {
+    /// Leaders that had lasting contact with a majority, with PreVote, CheckQuorum and stickiness on.
+    pub reigns: u64,
+    /// Times without a leader, while a majority was up and connected.
+    pub unled: u64,
+    /// Transfers to a server that was caught up, which nothing disturbed.
+    pub transfers: u64,
+    /// Requests that ended.
+    pub requests: u64,
+}
+
+impl PremiseCounts {
+    pub fn add(&mut self, other: &PremiseCounts) {
+        self.reigns += other.reigns;
+        self.unled += other.unled;
+        self.transfers += other.transfers;
+        self.requests += other.requests;
+    }
+}
+
+impl fmt::Display for PremiseCounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let PremiseCounts { reigns, unled, transfers, requests } = self;
+        write!(f, "{reigns} heard leaders, {unled} times unled, {transfers} transfers, {requests} requests")
+    }
+}
+
+/// An event, with the world after it and the run's history.
+#[derive(Clone, Copy)]
+pub struct ObservedEvent<'a> {
+    pub world: &'a World,
+    pub event: &'a Event,
+    pub past: &'a ObservedHistory,
+}
+
+/// The facts about earlier events that several checks need.
+pub struct ObservedHistory {
+    /// Since when a server has been running without a crash.
+    pub up_since_us: [u64; MAX_SERVERS as usize],
+    /// When each server last resumed from a pause.
+    pub resumed_us: [u64; MAX_SERVERS as usize],
+    /// The candidates of each term.
+    pub candidates: std::collections::BTreeMap<Term, ServerSet>,
+    /// When each term was first reached by a server.
+    pub terms: std::collections::BTreeMap<Term, u64>,
+    /// When several servers were last candidates of one term.
+    pub split_us: u64,
+    /// By how much the clocks may run fast or slow, in millionths.
+    pub drift_ppm: u64,
+}
+
+impl ObservedHistory {
+    fn new(world: &World) -> ObservedHistory {
+        ObservedHistory {
+            up_since_us: [0; MAX_SERVERS as usize],
+            resumed_us: [0; MAX_SERVERS as usize],
+            candidates: Default::default(),
+            terms: Default::default(),
+            split_us: 0,
+            drift_ppm: u64::from(world.options().drift_ppm),
+        }
+    }
+
+    fn note(&mut self, world: &World, event: &Event) {
+        let now_us = event.at_us;
+        if let EventKind::Acted { action, refused: None } = &event.what {
+            match action {
+                Action::Restart { server } | Action::Boot { server } => {
+                    self.up_since_us[server.slot()] = now_us
+                }
+                Action::Resume { server } => self.resumed_us[server.slot()] = now_us,
+                _ => {}
+            }
+        }
+        let Some(server) = event.server.and_then(|id| world.server(id)) else { return };
+        let (id, term) = (server.node.id(), server.node.term());
+        self.terms.entry(term).or_insert(now_us);
+        if server.node.role().name() == RoleName::Candidate {
+            let candidates = self.candidates.entry(term).or_insert(ServerSet::EMPTY);
+            if !candidates.contains(id) {
+                candidates.insert(id);
+                if candidates.len() > 1 {
+                    self.split_us = now_us;
+                }
+            }
+        }
+    }
+
+    /// Returns the real length of a duration that the slowest clock measures.
+    pub fn by_slowest_us(&self, length_us: u64) -> u64 {
+        length_us * 1_000_000 / (1_000_000 - self.drift_ppm)
+    }
+
+    /// Returns the real length of a duration that the fastest clock measures.
+    pub fn by_fastest_us(&self, length_us: u64) -> u64 {
+        length_us * 1_000_000 / (1_000_000 + self.drift_ppm)
+    }
+
+    /// Returns the longest time for a request and its reply, including writes to busy disks.
+    pub fn round_trip_us(&self, options: &SimOptions) -> u64 {
+        2 * options.link.latency.max_us + 6 * options.fsync.max_us
+    }
+}
+
+/// Returns the servers that are running and not paused.
+pub fn active(world: &World) -> impl Iterator<Item = &Server> {
+    world.servers().iter().filter(|server| server.is_active())
+}
+
+pub fn active_set(world: &World) -> ServerSet {
+    active(world).map(|server| server.node.id()).collect()
+}
+
+/// Returns whether nothing prevents an election or a transfer: no link is cut, a majority of every
+/// configuration in use is up, and no removed server can disrupt the others.
+pub fn is_calm(world: &World) -> bool {
+    let up = active_set(world);
+    let options = world.options();
+    let known = |server: &&Server| !server.node.configuration().all_voters().is_empty();
+    let latest = active(world).filter(known).max_by_key(|server| {
+        let log = server.node.log();
+        (log.term_at(log.configuration_index()), log.configuration_index())
+    });
+    let Some(latest) = latest.map(|server| *server.node.configuration()) else { return false };
+    // A removed server starts elections as long as it can't know that its removal is committed.
+    let removed = |server: &Server| {
+        let (id, node) = (server.node.id(), &server.node);
+        let unsure = node.configuration().all_voters().contains(id)
+            || node.commit() < node.log().configuration_index();
+        !latest.all_voters().contains(id) && unsure
+    };
+    let prevented = options.pre_vote && options.stickiness;
+    !world.network().any_cut()
+        && active(world).filter(known).all(|server| quorum::is_quorum(server.node.configuration(), up))
+        && (prevented || !active(world).any(removed))
+}
+
+/// Whether a majority follows a leader.
+pub fn is_led(world: &World) -> bool {
+    active(world).filter(|server| server.node.is_leader()).any(|leader| {
+        let (id, term) = (leader.node.id(), leader.node.term());
+        let follows = |server: &&Server| server.node.term() == term && server.node.leader() == Some(id);
+        let following: ServerSet = active(world).filter(follows).map(|server| server.node.id()).collect();
+        quorum::is_quorum(leader.node.configuration(), following)
+    })
+}
+
+pub struct CombinationObserver {
+    checker: PropertyChecker,
+    past: ObservedHistory,
+    reigns: LeaderStabilityCheck,
+    led: ElectionDeadlineCheck,
+    transfers: TransferCheck,
+    answers: ClientReplyCheck,
+    /// The rules' decisions during the current event.
+    guards: Vec<Guard>,
+    wrong: Option<String>,
+}
+
+impl CombinationObserver {
+    pub fn new(world: &World) -> CombinationObserver {
+        CombinationObserver {
+            checker: PropertyChecker::new(world),
+            past: ObservedHistory::new(world),
+            reigns: LeaderStabilityCheck::default(),
+            led: ElectionDeadlineCheck::default(),
+            transfers: TransferCheck::default(),
+            answers: ClientReplyCheck::default(),
+            guards: Vec::new(),
+            wrong: None,
+        }
+    }
+
+    /// Returns the first failure, if any.
+    pub fn wrong(&self) -> Option<&str> {
+        self.wrong.as_deref()
+    }
+
+    pub fn held(&self) -> PremiseCounts {
+        PremiseCounts {
+            reigns: self.reigns.held(),
+            unled: self.led.held,
+            transfers: self.transfers.held,
+            requests: self.answers.held,
+        }
+    }
+}
+
+impl GuardObserver for CombinationObserver {
+    fn watches(&self) -> bool {
+        true
+    }
+
+    fn decided(&mut self, guard: Guard) {
+        self.guards.push(guard);
+    }
+}
+
+impl WorldObserver for CombinationObserver {
+    fn happened(&mut self, world: &World, step: &StepReport, event: Option<Event>) {
+        self.checker.check_step(world, step);
+        let event = &event.expect("one who watches is told");
+        // Check leaders before updating the history, since that check needs the terms from before this event.
+        let before = ObservedEvent { world, event, past: &self.past };
+        let mut wrong = self.reigns.look(before);
+        self.past.note(world, event);
+        let sight = ObservedEvent { world, event, past: &self.past };
+        wrong = wrong.or(self.transfers.look(sight)).or(self.answers.look(sight));
+        wrong = wrong.or(self.led.look(sight, self.transfers.accepted_us));
+        wrong = wrong.or_else(|| administration::look(sight, &self.guards));
+        self.guards.clear();
+        // With very short sessions, clients expire each other's, so their progress is not guaranteed (D6.3).
+        let options = world.options();
+        let turns = 2 * world.clients().len() as u32;
+        let livelock = options.sessions && (1..turns).contains(&options.session_life);
+        let counts = |violation: &&Violation| !(livelock && violation.property == Property::Liveness);
+        let lamp = self
+            .checker
+            .violations()
+            .iter()
+            .find(counts)
+            .map(|it| format!("{:?}: {}", it.property, it.sentence));
+        if self.wrong.is_none() {
+            self.wrong = wrong.or(lamp).map(|told| format!("at {} ms: {told}", event.at_us / 1000));
+        }
+    }
+}
