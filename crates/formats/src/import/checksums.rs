@@ -26,12 +26,6 @@ impl ResumableCrc {
     }
 }
 
-/// The checksum of gzip and zip.
-#[must_use]
-pub fn crc32(data: &[u8]) -> u32 {
-    GZIP.of(0, data)
-}
-
 /// Hashes a payload with 64-bit FNV-1a.
 pub(super) fn hash_bytes(data: &[u8]) -> u64 {
     extend_hash(0xcbf2_9ce4_8422_2325, data)

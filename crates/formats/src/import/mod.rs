@@ -32,8 +32,6 @@ mod timestamps;
 mod tla_value;
 pub mod view;
 
-#[doc(hidden)]
-pub use checksums::crc32;
 pub use cluster_log::{ClusterLog, LogFact, LogFactKind, LogFormat, ServerIndex};
 pub use goal_search::{LogGoalResult, find_goal};
 pub use input::{PREVIEW, preview, text};

@@ -69,10 +69,8 @@ impl StepJudge<'_> {
     pub(super) fn check_obligations(&mut self) {
         for mail in self.step.sent() {
             match mail.message.body {
-                MessageBody::RequestVote { .. } => drop(self.observed.term.asked.insert(mail.message.to)),
-                MessageBody::AppendEntries { .. } => {
-                    drop(self.observed.term.sent_append.insert(mail.message.to))
-                }
+                MessageBody::RequestVote { .. } => _ = self.observed.term.asked.insert(mail.message.to),
+                MessageBody::AppendEntries { .. } => _ = self.observed.term.sent_append.insert(mail.message.to),
                 _ => {}
             }
         }
