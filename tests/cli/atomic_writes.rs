@@ -72,7 +72,7 @@ fn on_a_full_disk(arguments: &[String], path: &Path) -> CommandOutput {
 
 #[cfg(unix)]
 #[test]
-fn on_a_full_disk_the_old_file_stays_and_the_result_is_told() {
+fn on_a_full_disk_the_old_file_stays_and_the_result_is_reported() {
     let folder = folder("full");
     let path = folder.join("out");
     for (mut arguments, _) in writers() {
@@ -97,7 +97,7 @@ fn on_a_full_disk_the_old_file_stays_and_the_result_is_told() {
 }
 
 #[test]
-fn where_nothing_can_be_written_it_is_said_why_and_what_is_there_stays() {
+fn where_nothing_can_be_written_it_is_reported_why_and_what_is_there_stays() {
     let folder = folder("nowhere");
     let (plain, inside) = (folder.join("plain"), folder.join("folder"));
     fs::write(&plain, OLD).unwrap();

@@ -171,7 +171,7 @@ const TABLE: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn what_makes_no_sense_is_told_and_ends_with_2() {
+fn what_makes_no_sense_is_reported_and_ends_with_2() {
     let folder = folder("bad_input");
     let good = fs::read_to_string(file(HOLDS)).unwrap();
     let change = |from: &str, to: &str| {
@@ -238,7 +238,7 @@ fn what_makes_no_sense_is_told_and_ends_with_2() {
 
 /// If the output file can't be written, both the error and the result are printed.
 #[test]
-fn a_find_that_can_not_be_written_is_still_told() {
+fn a_find_that_can_not_be_written_is_still_reported() {
     let hunt = ["fuzz", "--seeds", "0..9", "--length", "5s", "--off", "commitAfterQuorum"];
     let CommandOutput { code, out, err } =
         wavetank(&[&hunt[..], &["--out", "/no/such/folder/x.json"]].concat());

@@ -120,7 +120,7 @@ fn a_find_is_one_small_run_that_opens_and_fails_as_the_long_one_does() {
 }
 
 #[test]
-fn missing_shards_are_told_as_ranges_and_a_finished_one_is_not_done_again() {
+fn missing_shards_are_reported_as_ranges_and_a_finished_one_is_not_done_again() {
     let folder = folder("campaign_missing");
     does(&folder, 9, [2, 6, 7]);
     let (_, line) = merged(&[&folder]);
@@ -367,7 +367,7 @@ fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
 }
 
 #[test]
-fn a_run_that_panics_is_told_with_its_seed_and_place() {
+fn a_run_that_panics_is_reported_with_its_seed_and_place() {
     let (tell, told) = channel();
     let watchdog = Watchdog::new(Duration::from_secs(100), move |seed, why| tell.send((seed, why)).unwrap());
     let other = std::panic::catch_unwind(|| panic!("in no run"));

@@ -83,7 +83,7 @@ fn every_file_of_a_folder_or_its_archive_gets_a_row_or_a_reason() {
 }
 
 #[test]
-fn files_of_one_name_in_several_folders_are_told_apart() {
+fn files_of_one_name_in_several_folders_are_distinguished() {
     let folder = folder("class-folders");
     let [a, b] = ["a", "b"].map(|name| write(&folder, &format!("{name}/work.json"), typed("export.json")));
     let out = grade(&a, &[&b, "--format", "csv"]).out;

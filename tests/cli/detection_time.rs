@@ -14,7 +14,7 @@ fn a_rule_that_is_soon_missed_is_found_within_the_budget_and_one_that_nobody_nee
 }
 
 #[test]
-fn a_program_that_is_no_wavetank_is_said_to_be_none() {
+fn a_program_that_is_no_wavetank_is_reported() {
     let program = |path| wavetank(&["power", "--rule", "oneVotePerTerm", "--program", path]);
     for (path, expected) in [("no/such/program", "can't be run"), (env!("CARGO"), "gave no result")] {
         let CommandOutput { code, out, err } = program(path);

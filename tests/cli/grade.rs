@@ -52,7 +52,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
 }
 
 #[test]
-fn an_assignment_with_a_flaw_is_refused_with_its_line() {
+fn an_assignment_with_an_error_is_refused_with_its_line() {
     let folder = folder("grade-flaw");
     let lesson = folder.join("mine.md");
     fs::write(&lesson, "# Mine\nminutes: x\n").unwrap();

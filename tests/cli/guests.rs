@@ -218,7 +218,7 @@ mod slow {
     use super::*;
 
     #[test]
-    fn the_javascript_solution_passes_the_stages_with_drills() {
+    fn the_javascript_solution_passes_the_stages_with_step_tests() {
         let folder = folder("javascript-solution");
         in_folder(&folder, "new js");
         fs::copy(file("tests/guest/solution.mjs"), folder.join("server.mjs")).unwrap();
@@ -255,7 +255,7 @@ mod slow {
     }
 
     #[test]
-    fn storms_are_sharded_and_merged_without_the_guests_code() {
+    fn fault_runs_are_sharded_and_merged_without_the_guests_code() {
         let folder =
             python("shards", &SOLUTION.replace("and self.term_at(index) != entry.term:", "and m.term > 1:"));
         let shard = |which| {

@@ -122,7 +122,7 @@ fn a_judgement_of_a_history_says_how_far_it_came() {
 
 /// The result of interrupted fuzzing depends only on how many seeds were run.
 #[test]
-fn a_hunt_has_the_sums_and_finds_of_the_runs_that_were_done() {
+fn fuzzing_has_the_sums_and_finds_of_the_runs_that_were_done() {
     let folder = folder("interrupted_hunt");
     let [found, kept] = ["found", "kept"].map(|name| folder.join(name).display().to_string());
     let rule = ["--off", "logSurvivesCrash", "--length", "3s", "--all", "--json"];

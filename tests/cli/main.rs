@@ -106,7 +106,7 @@ fn a_run_is_taken_from_a_recording_a_document_or_a_link() {
 }
 
 #[test]
-fn a_run_says_what_came_of_it_and_ends_with_0_if_every_promise_held() {
+fn a_run_says_what_came_of_it_and_ends_with_0_if_every_property_held() {
     let out = expect_exit(&["run", &file(HOLDS), "--digest"], 0);
     let recording = Recording::from_json(&fs::read_to_string(file(HOLDS)).unwrap()).unwrap();
     let run = Run::replay(&recording).unwrap();
@@ -124,7 +124,7 @@ fn a_run_says_what_came_of_it_and_ends_with_0_if_every_promise_held() {
 }
 
 #[test]
-fn a_broken_promise_is_told_with_servers_values_and_events_and_ends_with_1() {
+fn a_violated_property_is_reported_with_servers_values_and_events_and_ends_with_1() {
     let out = expect_exit(&["run", &file(BROKEN)], 1);
     for expected in [
         "off: oneVotePerTerm",
@@ -269,7 +269,7 @@ fn histories_are_judged() {
 }
 
 #[test]
-fn judgements_are_told_to_programs_with_the_orders() {
+fn judgements_are_printed_as_json_with_the_orders() {
     let folder = folder("judgements");
     let judged = |text: &str, more: &[&str]| -> (i32, serde_json::Value) {
         let path = folder.join("history.json");
@@ -367,7 +367,7 @@ fn shards_share_the_seeds_and_the_result_does_not_depend_on_cores() {
 }
 
 #[test]
-fn how_trouble_ends_can_be_said_and_is_part_of_how_to_do_it_again() {
+fn how_faults_end_can_be_chosen_and_is_part_of_how_to_do_it_again() {
     let hunt = ["fuzz", "--seeds", "0..12", "--length", "3s", "--all", "--json", "--off", "prevLogTerm"];
     let result = |ending: &str| {
         let out = expect_exit(&[&hunt[..], &["--ending", ending]].concat(), 1);
@@ -457,7 +457,7 @@ fn a_search_begins_in_any_state() {
 }
 
 #[test]
-fn a_recording_shrinks_to_what_still_breaks_the_promise() {
+fn a_recording_shrinks_to_what_still_violates_the_property() {
     let folder = folder("shrink");
     let [large, small] =
         ["large.json", "small.json"].map(|name| folder.join(name).to_str().unwrap().to_string());
@@ -491,7 +491,7 @@ fn a_recording_shrinks_to_what_still_breaks_the_promise() {
 }
 
 #[test]
-fn all_rules_are_listed_with_where_they_stand() {
+fn all_rules_are_listed_with_their_sources() {
     let out = expect_exit(&["rules"], 0);
     let names: Vec<&str> = out.lines().filter_map(|line| line.split_whitespace().next()).collect();
     let all: Vec<&str> = wavetank::raft::Rule::ALL.iter().map(|rule| rule.name()).collect();

@@ -16,7 +16,7 @@ fn made_by(semantics: u32, marks: &Value) -> String {
 }
 
 #[test]
-fn a_run_of_an_earlier_meaning_says_on_standard_error_where_it_differs() {
+fn a_run_of_earlier_semantics_says_on_standard_error_where_it_differs() {
     let text = fs::read_to_string(file(HOLDS)).expect("it is there");
     let recording = RunDocument::from_text(&text).expect("it is a recording").branches.remove(0).recording;
     let run = Run::replay(&recording).expect("it makes a run");
@@ -50,7 +50,7 @@ fn a_run_of_an_earlier_meaning_says_on_standard_error_where_it_differs() {
 }
 
 #[test]
-fn a_seed_stands_beside_the_version_in_which_it_names_its_storm() {
+fn a_seed_is_printed_beside_the_version_in_which_it_names_its_fault_run() {
     let version = env!("CARGO_PKG_VERSION");
     let hunt = ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
     let out = expect_exit(&hunt, 1);

@@ -65,7 +65,7 @@ fn leads_there(state: &str, more: &[&str], begins: &str) {
 }
 
 #[test]
-fn a_run_that_leads_to_a_state_is_told_and_written() {
+fn a_run_that_leads_to_a_state_is_reported_and_written() {
     // A student's doubt: how does S3 come to term 3 if only S2 has an entry of term 2?
     leads_there("S1:F3 1 / S2:F2 112 / S3:F3 113", &[], "Reached in 16 steps. ");
     leads_there("S1:L1 1 c1 / S2:F1 1 / S3:x0", &[], "Reached in 5 steps. ");
@@ -79,7 +79,7 @@ fn a_run_that_leads_to_a_state_is_told_and_written() {
 }
 
 #[test]
-fn where_no_run_is_found_it_is_said_how_far_it_was_looked_and_how_to_look_further() {
+fn where_no_run_is_found_it_is_reported_how_far_it_was_looked_and_how_to_look_further() {
     for (limits, expected) in [
         (
             &["--restarts", "0"][..],

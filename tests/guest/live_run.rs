@@ -69,7 +69,7 @@ fn a_run_waits_for_answers_and_refuses_those_that_contradict_it() {
 }
 
 #[test]
-fn a_mistake_has_a_picture_and_a_storm_that_shows_its_cost() {
+fn a_mistake_has_a_picture_and_a_fault_run_that_shows_its_cost() {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
     let suite = GuestTestSuite::new(&start, LIMIT, 1);
     let JudgeReply::Failed(report) = JudgeJob::Test(vec![CourseStage::Follow]).run(&suite, &|_| ()) else {

@@ -19,7 +19,7 @@ use wavetank_guest::{
 /// The time limit for one step. It is ample even on a machine that runs many tests at once.
 const LIMIT: Duration = Duration::from_secs(60);
 
-const RANDOM_DRILLS: u64 = 400;
+const RANDOM_STEP_TESTS: u64 = 400;
 
 type ProgramLauncher<'a> = &'a (dyn Fn() -> Result<Box<dyn GuestProgram>, String> + Sync);
 
@@ -40,7 +40,7 @@ fn stage(suite: &GuestTestSuite, stage: CourseStage, seed: u64) -> StageOutcome 
 /// fault run.
 fn sample(suite: &GuestTestSuite, stage: CourseStage, seed: u64, drills: u64) -> StageOutcome {
     suite.stage(stage, seed, &mut |kind, done, all| {
-        kind == GuestTestKind::StepTest && done + RANDOM_DRILLS < all + drills
+        kind == GuestTestKind::StepTest && done + RANDOM_STEP_TESTS < all + drills
     })
 }
 

@@ -199,7 +199,7 @@ mod slow {
     }
 
     #[test]
-    fn clusters_with_a_habit_get_through_storms() {
+    fn clusters_with_a_habit_get_through_fault_runs() {
         for (nth, habit) in (1..).zip(habits()) {
             let start = process(&habit.command());
             let suite = GuestTestSuite::new(&start, LIMIT, 1);

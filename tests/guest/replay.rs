@@ -12,11 +12,11 @@ use wavetank::sim::Action;
 use wavetank::timeline::{Recording, Run, RunDocument, RunDriver, StartState, Timeline};
 use wavetank_guest::{GuestTestFailure, GuestTestSuite};
 
-fn drill() -> GuestTestFailure {
+fn step_test_failure() -> GuestTestFailure {
     first_failure(&own(Options::default(), &[Rule::OneVotePerTerm])).unwrap()
 }
 
-fn storm() -> GuestTestFailure {
+fn fault_run_failure() -> GuestTestFailure {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
     let suite = GuestTestSuite::new(&start, LIMIT, 1);
     (0..200).find_map(|seed| suite.test_fault_run(seed, false).failure).unwrap()
@@ -27,24 +27,24 @@ fn recording(failure: &GuestTestFailure) -> Recording {
     RunDocument::from_text(&saved).unwrap().branches.remove(0).recording
 }
 
-fn story(run: &Run) -> Vec<String> {
+fn event_sentences(run: &Run) -> Vec<String> {
     run.events().iter().map(|event| sentence(event, TraceContext::of(run)).to_string()).collect()
 }
 
 #[test]
-fn a_drill_replays_with_the_guests_mistake() {
-    let run = Run::replay(&recording(&drill())).unwrap();
-    let votes: Vec<String> = story(&run)
+fn a_step_test_replays_with_the_guests_mistake() {
+    let run = Run::replay(&recording(&step_test_failure())).unwrap();
+    let votes: Vec<String> = event_sentences(&run)
         .into_iter()
         .filter(|line| line.contains("S1 receives") && line.contains("It votes for"))
         .collect();
-    assert_eq!(votes.len(), 2, "{:#?}", story(&run));
+    assert_eq!(votes.len(), 2, "{:#?}", event_sentences(&run));
     assert_eq!(run.violations()[0].property.word(), "OneVote");
 }
 
 #[test]
-fn a_storm_replays_to_its_last_step_and_stops_there() {
-    let failure = storm();
+fn a_fault_run_replays_to_its_last_step_and_stops_there() {
+    let failure = fault_run_failure();
     let mut run = Run::replay(&recording(&failure)).unwrap();
     let last = run.events().iter().rfind(|event| event.change.is_some()).unwrap();
     let change = last.change.as_ref().unwrap();
@@ -53,12 +53,12 @@ fn a_storm_replays_to_its_last_step_and_stops_there() {
         "{}",
         failure.to_terminal_text()
     );
-    assert!(story(&run).iter().all(|line| !line.contains("gives no answer")));
+    assert!(event_sentences(&run).iter().all(|line| !line.contains("gives no answer")));
     assert_eq!(run.step(), None);
 }
 
 #[test]
-fn every_failing_storm_fails_again_when_it_is_replayed() {
+fn every_failing_fault_run_fails_again_when_it_is_replayed() {
     let start = own(Options::default(), &[Rule::TruncateOnlyOnConflict]);
     let suite = GuestTestSuite::new(&start, LIMIT, 1);
     let failures: Vec<GuestTestFailure> =
@@ -68,7 +68,7 @@ fn every_failing_storm_fails_again_when_it_is_replayed() {
 
 #[test]
 fn what_needs_the_guests_code_is_refused_with_the_reason() {
-    let recording = recording(&drill());
+    let recording = recording(&step_test_failure());
     let run = Run::replay(&recording).unwrap();
     let s1 = ServerId::new(1).unwrap();
     let refusal = Timeline::of(&recording).unwrap().act(Action::crash(s1)).unwrap_err().to_string();
@@ -85,7 +85,7 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
 
 #[test]
 fn only_a_recording_with_answers_has_the_format_that_earlier_releases_refuse() {
-    let recording = recording(&drill());
+    let recording = recording(&step_test_failure());
     assert_eq!(recording.format, 2);
     assert_eq!(Recording::new(recording.setup, StartState::Empty).format, 1);
 }
@@ -96,14 +96,18 @@ fn a_stored_run_replays_to_its_digest() {
     let branch = document.branch().unwrap();
     let run = Run::replay(&branch.recording).unwrap();
     assert_eq!(run.digest(), branch.marks.last().unwrap().digest);
-    assert!(story(&run).iter().any(|line| line.contains("It deletes entries 5–6")), "{:#?}", story(&run));
+    assert!(
+        event_sentences(&run).iter().any(|line| line.contains("It deletes entries 5–6")),
+        "{:#?}",
+        event_sentences(&run)
+    );
 }
 
 #[test]
 fn damaged_answers_never_panic() {
     let dice = &mut Xoshiro256PlusPlus::seed_from_u64(1);
     let (mut refused, mut opened) = (0, 0);
-    for recording in [recording(&drill()), recording(&storm())] {
+    for recording in [recording(&step_test_failure()), recording(&fault_run_failure())] {
         let StartState::State(text) = &recording.start else { panic!("answers are in the start") };
         for _ in 0..if crate::is_long() { 5000 } else { 500 } {
             let mut words: Vec<&str> = text.split(' ').collect();
@@ -112,7 +116,7 @@ fn damaged_answers_never_panic() {
                 words[at] = ["0", "1", "2", "3", "4", "7", "9", "1099511627775"][dice.random_range(0..8)];
             }
             match Run::replay(&Recording { start: StartState::State(words.join(" ")), ..recording.clone() }) {
-                Ok(run) => opened += story(&run).len().min(1),
+                Ok(run) => opened += event_sentences(&run).len().min(1),
                 Err(_) => refused += 1,
             }
         }

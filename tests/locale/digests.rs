@@ -17,7 +17,7 @@ use wavetank::timeline::{Run, RunDocument, SEMANTICS};
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/storms.txt");
 /// The number of fault runs of each kind in the golden file.
-const STORMS: u64 = 40;
+const FAULT_RUNS: u64 = 40;
 /// The number of partly manual runs in the golden file.
 const BY_HAND: u64 = 10;
 
@@ -29,14 +29,14 @@ fn line(name: &str, run: &Run) -> String {
 
 /// Generates the golden file's content from the current fault generator.
 fn made_anew() -> String {
-    let plain = (0..STORMS).map(|seed| line(&format!("figure2 {seed}"), &storms::fault_run(seed)));
-    let all = (0..STORMS).map(|seed| line(&format!("all {seed}"), &storms::extended_fault_run(seed)));
+    let plain = (0..FAULT_RUNS).map(|seed| line(&format!("figure2 {seed}"), &storms::fault_run(seed)));
+    let all = (0..FAULT_RUNS).map(|seed| line(&format!("all {seed}"), &storms::extended_fault_run(seed)));
     let by_hand = (0..BY_HAND).map(|seed| line(&format!("by hand {seed}"), &storms::manual_fault_run(seed)));
     plain.chain(all).chain(by_hand).collect()
 }
 
 #[test]
-fn every_storm_that_is_kept_has_the_digest_that_it_always_had() {
+fn every_fault_run_that_is_kept_has_the_digest_that_it_always_had() {
     if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
         fs::write(GOLDEN, made_anew()).expect("the list can be written");
     }
@@ -47,7 +47,7 @@ fn every_storm_that_is_kept_has_the_digest_that_it_always_had() {
 }
 
 #[test]
-fn the_storms_that_are_kept_are_of_this_meaning_and_of_every_size() {
+fn the_fault_runs_that_are_kept_are_of_the_current_semantics_and_of_every_size() {
     let list = fs::read_to_string(GOLDEN).expect("the list is there");
     let mut sizes = std::collections::BTreeSet::new();
     for link in list.lines().filter_map(|line| line.rsplit_once('\t')).map(|(_, link)| link) {
@@ -61,7 +61,7 @@ fn the_storms_that_are_kept_are_of_this_meaning_and_of_every_size() {
 }
 
 #[test]
-fn no_promise_falls_in_the_storms_of_this_version() {
+fn no_property_is_violated_in_the_fault_runs_of_this_version() {
     for seed in 0..20 {
         assert_eq!(storms::fault_run(seed).violations(), [], "seed {seed}");
         assert_eq!(storms::extended_fault_run(seed).violations(), [], "seed {seed} over all of Raft");
@@ -72,7 +72,8 @@ fn no_promise_falls_in_the_storms_of_this_version() {
 #[test]
 fn no_word_of_the_catalogue_reaches_a_digest() {
     let _catalog = crate::lock_catalog();
-    let digests = || (0..STORMS).map(|seed| storms::extended_fault_run(seed).digest()).collect::<Vec<_>>();
+    let digests =
+        || (0..FAULT_RUNS).map(|seed| storms::extended_fault_run(seed).digest()).collect::<Vec<_>>();
     let before = digests();
     let other: String = i18n::names().iter().map(|name| format!("{name} = ?\n")).collect();
     i18n::set_catalogue(&other);

@@ -147,7 +147,7 @@ fn survive<J: FaultRunObserver>(seed: u64, make: impl Fn(PropertyChecker) -> J) 
 }
 
 #[test]
-fn no_promise_falls_in_two_thousand_storms_and_every_cluster_recovers() {
+fn no_property_is_violated_in_two_thousand_fault_runs_and_every_cluster_recovers() {
     let (begun, seeds) = (Instant::now(), seeds(SEEDS));
     let each = for_seeds(seeds, |seed| {
         if seed % TALLY_EVERY == 0 {
@@ -187,7 +187,7 @@ fn no_promise_falls_in_two_thousand_storms_and_every_cluster_recovers() {
 }
 
 #[test]
-fn a_storm_catches_a_broken_rule() {
+fn a_fault_run_catches_a_broken_rule() {
     let rules = [
         (Rule::OneVotePerTerm, 20),
         (Rule::QuorumOfAll, 20),
@@ -251,7 +251,7 @@ impl WorldObserver for PersistBeforeSendCheck {
 }
 
 #[test]
-fn nothing_leaves_a_server_before_what_it_promises_is_on_its_disk() {
+fn nothing_leaves_a_server_before_what_it_acknowledges_is_on_its_disk() {
     let counts = for_seeds(seeds(400), |seed| {
         let (mut setup, mut actions) = chaos::plan(Seed(seed), 3 + (seed % 3) as u8, FAULT_DURATION_US);
         // Disks so slow that elections overtake them.

@@ -340,7 +340,7 @@ fn run_seed(seed: u64) -> EventCounts {
 }
 
 #[test]
-fn no_promise_falls_in_two_thousand_storms_over_all_of_raft() {
+fn no_property_is_violated_in_two_thousand_fault_runs_over_all_of_raft() {
     let begun = Instant::now();
     let usual =
         if std::env::var_os("WAVETANK_LONG").is_some() { 10 * SEEDS } else { crate::common::seeds(SEEDS) };
@@ -406,7 +406,7 @@ fn no_promise_falls_in_two_thousand_storms_over_all_of_raft() {
 }
 
 #[test]
-fn a_storm_over_all_of_raft_catches_a_broken_rule() {
+fn a_fault_run_over_all_of_raft_catches_a_broken_rule() {
     let rules = [
         (Rule::JointPhase, 100),
         (Rule::LearnersNotCounted, 200),

@@ -48,16 +48,19 @@ use observer::PremiseCounts;
 use std::time::Instant;
 use wavetank::explore::{for_seeds, threads};
 
-const STORMS: u64 = 20;
+const FAULT_RUNS: u64 = 20;
 
 /// A number from the environment, if it is set.
 fn number(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().expect("the variable holds a number"))
 }
 
-fn storms() -> std::ops::Range<u64> {
-    let usual =
-        if std::env::var_os("WAVETANK_LONG").is_some() { 10 * STORMS } else { crate::common::seeds(STORMS) };
+fn fault_run_numbers() -> std::ops::Range<u64> {
+    let usual = if std::env::var_os("WAVETANK_LONG").is_some() {
+        10 * FAULT_RUNS
+    } else {
+        crate::common::seeds(FAULT_RUNS)
+    };
     match number("WAVETANK_STORM") {
         Some(storm) => storm..storm + 1,
         None => 0..number("WAVETANK_STORMS").unwrap_or(usual),
@@ -97,7 +100,7 @@ fn every_two_features_work_together() {
     let wanted = std::env::var("WAVETANK_CELL").unwrap_or_default();
     let cells: Vec<FeatureCombination> =
         FeatureCombination::all().filter(|cell| cell.to_string().contains(&wanted)).collect();
-    let (storms, began) = (storms(), Instant::now());
+    let (storms, began) = (fault_run_numbers(), Instant::now());
     let each = storms.end - storms.start;
     let mut rows: Vec<CombinationResults> = cells.iter().map(|_| CombinationResults::default()).collect();
     for_seeds(
@@ -114,7 +117,7 @@ fn every_two_features_work_together() {
         println!("{cell}: {} storms, {} failed; {}", row.storms, row.failed.len(), row.held);
         wrong.extend(row.failed.iter().map(|(storm, told)| format!("{cell}, storm {storm}: {told}")));
         // With fewer runs, a premise may never hold just by chance.
-        if each >= STORMS {
+        if each >= FAULT_RUNS {
             wrong.extend(row.never_held(*cell).iter().map(|premise| format!("{cell}: never {premise}")));
         }
     }

@@ -26,7 +26,7 @@ fn again(recording: &Recording) -> Run {
 }
 
 #[test]
-fn a_broken_rule_is_found_and_its_recording_ends_where_the_promise_falls() {
+fn a_broken_rule_is_found_and_its_recording_ends_where_the_property_is_violated() {
     for plan in [FaultPlan::Figure2, FaultPlan::All] {
         let off = Rules::without(&[Rule::OneVotePerTerm]);
         let report = go(&FuzzConfig { plan, off, ..seeds(200) }, 2);
@@ -132,7 +132,7 @@ fn options_can_be_had_otherwise_in_every_run_and_in_every_switch_of_them() {
 }
 
 #[test]
-fn a_hunt_is_called_off_between_runs_and_says_so() {
+fn fuzzing_is_called_off_between_runs_and_says_so() {
     let mut shown = Vec::new();
     let report = fuzz_seeds(
         &seeds(1000),
@@ -152,7 +152,7 @@ fn a_hunt_is_called_off_between_runs_and_says_so() {
 }
 
 #[test]
-fn a_hunt_from_a_moment_goes_on_from_there_with_its_servers_and_rules() {
+fn fuzzing_from_a_moment_goes_on_from_there_with_its_servers_and_rules() {
     let setup = Setup { rules_off: Rules::without(&[Rule::OneVotePerTerm]), ..Setup::new(4, 7) };
     let mut here = Run::new(&setup).unwrap();
     here.run_until(1_000_000);

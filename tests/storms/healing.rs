@@ -10,12 +10,20 @@ use wavetank::raft::{Configuration, Rule, Rules, ServerId, ServerSet, quorum};
 use wavetank::sim::chaos::{self, MajorityHealing};
 use wavetank::sim::{Action, Endpoint, LinkOptions, PacketName, Seed, SimOptions, World};
 
-const STORM_US: u64 = 15_000_000;
+const FAULT_DURATION_US: u64 = 15_000_000;
 
 fn endings(seeds: u64, plan: FaultPlan, ending: HealingMode, off: &[Rule]) -> FuzzConfig {
     let off = Rules::without(off);
     let target = FuzzTarget::Any;
-    FuzzConfig { plan, until_us: STORM_US, ending, off, target, all: true, ..FuzzConfig::new(0..seeds) }
+    FuzzConfig {
+        plan,
+        until_us: FAULT_DURATION_US,
+        ending,
+        off,
+        target,
+        all: true,
+        ..FuzzConfig::new(0..seeds)
+    }
 }
 
 /// Switches on PreVote, CheckQuorum and stickiness, with which a majority tolerates messages from unhealed
@@ -29,7 +37,7 @@ fn go(what: &FuzzConfig, adjust: fn(&mut SimOptions)) -> FuzzReport {
 }
 
 #[test]
-fn liveness_holds_for_those_for_whom_a_storm_has_ended() {
+fn liveness_holds_for_those_for_whom_a_fault_run_has_ended() {
     let nothing: fn(&mut SimOptions) = |_| {};
     let table = [
         ("Figure 2", FaultPlan::Figure2, nothing, seeds(500)),
@@ -62,10 +70,10 @@ fn a_leader_that_does_not_step_down_is_in_the_way_of_the_others() {
 
 /// Returns the world of a seed after fault injection, before healing.
 fn after_faults(seed: u64, plan: FaultPlan, adjust: fn(&mut SimOptions)) -> World {
-    let (setup, actions) = plan.sample(seed, 0, STORM_US, Rules::ALL_ON, adjust);
+    let (setup, actions) = plan.sample(seed, 0, FAULT_DURATION_US, Rules::ALL_ON, adjust);
     let mut world = World::new(&setup);
     let mut checker = PropertyChecker::new(&world);
-    inject_faults(&mut world, actions, STORM_US, &mut checker);
+    inject_faults(&mut world, actions, FAULT_DURATION_US, &mut checker);
     world
 }
 
@@ -162,7 +170,7 @@ fn assert_majority_is_well(world: &World, majority: ServerSet, seed: u64) {
 }
 
 #[test]
-fn every_other_storm_ends_for_a_majority_and_always_the_same_one() {
+fn every_other_fault_run_ends_for_a_majority_and_always_the_same_one() {
     let majorities = (0..1000).filter(|&seed| chaos::heals_a_majority_only(Seed(seed))).count();
     assert!((450..550).contains(&majorities), "{majorities}");
     let drawn = |seed| chaos::heal_majority(&after_faults(seed, FaultPlan::All, |_| {}));

@@ -181,7 +181,7 @@ fn cross_check(term_max: u64, log_max: u64, holds: bool) -> (usize, usize, usize
 }
 
 #[test]
-fn nothing_is_said_against_a_state_that_the_search_reaches_and_much_against_the_others() {
+fn there_is_no_objection_to_a_state_that_the_search_reaches_and_many_to_the_others() {
     let mut bounds = vec![(2, 2, false), (3, 1, false)];
     if std::env::var_os("WAVETANK_LONG").is_some() {
         // These bounds take some minutes, and half of the memory of a small machine.
@@ -232,7 +232,7 @@ impl FaultRunObserver for NoObjectionCheck {
 }
 
 #[test]
-fn nothing_is_said_against_a_state_of_a_storm() {
+fn there_is_no_objection_to_a_state_of_a_fault_run() {
     let mut states = 0;
     for seed in 0..seeds(90) {
         let (setup, actions) =
@@ -256,7 +256,7 @@ fn nothing_is_said_against_a_state_of_a_storm() {
 }
 
 #[test]
-fn what_is_said_against_a_state() {
+fn the_objections_to_a_state() {
     let text = include_str!("../tables/unreachable.txt");
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     let (mut failed, mut cases) = (Vec::new(), 0);
@@ -337,7 +337,7 @@ const SEARCHED: &str = "S1:F0 / S2:F2 1 / S3:F2 1 c1";
 
 /// Returns the JavaScript API's answer on whether a state is reachable.
 #[track_caller]
-fn told(state: &str, limits: &str) -> ReachabilityResult {
+fn reach_result(state: &str, limits: &str) -> ReachabilityResult {
     reach(state, limits).unwrap_or_else(|why| panic!("{state} {limits}: {why}"))
 }
 
@@ -348,7 +348,7 @@ fn a_program_is_given_the_run_to_a_state() {
         ("S1:L2 12 c1 / S2:F2 12 / S3:x0", "constructed directly"),
         (SEARCHED, "a shortest run"),
     ] {
-        let ReachabilityResult { recording, steps, objections, sentence } = told(state, "{}");
+        let ReachabilityResult { recording, steps, objections, sentence } = reach_result(state, "{}");
         assert!(sentence.contains(kind), "{state}: {sentence}");
         assert!(objections.is_empty() && steps.len() > 3, "{state}: {steps:?}");
         let run = Run::replay(&recording.expect("there is a run")).unwrap();
@@ -358,9 +358,9 @@ fn a_program_is_given_the_run_to_a_state() {
 }
 
 #[test]
-fn a_program_is_told_what_speaks_against_a_state() {
+fn the_result_lists_the_objections_to_a_state() {
     let state = "S1:F3 1122 / S2:F3 113 / S3:F3 11223";
-    let ReachabilityResult { recording, steps, objections, sentence } = told(state, "{}");
+    let ReachabilityResult { recording, steps, objections, sentence } = reach_result(state, "{}");
     assert_eq!((recording, steps), (None, vec![]));
     assert!(sentence.starts_with("With all rules on, Raft cannot reach this state"), "{sentence}");
     let expected = "The entries of term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).";
@@ -371,19 +371,19 @@ fn a_program_is_told_what_speaks_against_a_state() {
 }
 
 #[test]
-fn a_program_is_told_how_far_a_run_was_looked_for() {
+fn the_result_reports_how_far_a_run_was_looked_for() {
     for (limits, expected) in [
         (r#"{"states":1}"#, "(1 state explored). A longer run may"),
         (r#"{"restarts":0,"messages":0}"#, "no run within the search's bounds reaches it"),
     ] {
-        let ReachabilityResult { recording, objections, sentence, .. } = told(SEARCHED, limits);
+        let ReachabilityResult { recording, objections, sentence, .. } = reach_result(SEARCHED, limits);
         assert_eq!((recording, objections), (None, vec![]), "{limits}");
         assert!(sentence.contains(expected), "{limits}: {sentence}");
     }
 }
 
 #[test]
-fn a_program_is_told_what_is_wrong_with_what_it_asks_for() {
+fn an_invalid_request_returns_the_reason() {
     let state = "S1:F2 1 / S2:F2 1 / S3:F2";
     for (state, limits, expected) in [
         ("", "{}", "The state cannot be read: the text names no server"),
@@ -443,7 +443,7 @@ fn logs_from_lectures_are_reached_with_terms_that_work() {
     ] {
         assert!(reaches(text), "{text}");
     }
-    let part = told("S1:L7 113335 / S2 1166666", "{}").sentence;
+    let part = reach_result("S1:L7 113335 / S2 1166666", "{}").sentence;
     assert!(
         part.contains("is chosen like this: S1:L7 113335 / S2:F") && part.contains("This takes a cluster of"),
         "{part}"

@@ -57,7 +57,7 @@ fn every_row_has_a_run_and_needs_both_rules_off() {
 
 /// Checks the index of pairs that the page loads. `WAVETANK_GOLDEN=write` rewrites it.
 #[test]
-fn the_index_has_every_row_with_its_par() {
+fn the_index_has_every_row_with_its_fewest_moves() {
     let line = |row: &RulePair| {
         let (recording, rules) = (format!("{}.json", row.name()), row.off.map(Rule::name));
         serde_json::json!({ "recording": recording, "rules": rules, "property": row.property, "par": row.gestures })

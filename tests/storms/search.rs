@@ -59,27 +59,27 @@ fn falls(rule: Rule, grain: Granularity, bounds: SearchBounds, property: Propert
     }
 }
 
-fn gestures() -> SearchBounds {
+fn coarse_bounds() -> SearchBounds {
     SearchBounds::of(Granularity::Gesture)
 }
 
 fn neither() -> SearchBounds {
-    SearchBounds { restarts_max: 0, messages_max: 0, ..gestures() }
+    SearchBounds { restarts_max: 0, messages_max: 0, ..coarse_bounds() }
 }
 
 #[test]
-fn two_votes_in_a_term_make_two_leaders_in_four_gestures() {
-    falls(Rule::OneVotePerTerm, Granularity::Gesture, gestures(), Property::ElectionSafety, 4);
+fn two_votes_in_a_term_make_two_leaders_in_four_steps() {
+    falls(Rule::OneVotePerTerm, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 4);
 }
 
 #[test]
-fn a_forgotten_vote_makes_two_leaders_in_five_gestures() {
-    falls(Rule::VoteSurvivesCrash, Granularity::Gesture, gestures(), Property::ElectionSafety, 5);
+fn a_forgotten_vote_makes_two_leaders_in_five_steps() {
+    falls(Rule::VoteSurvivesCrash, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
 }
 
 #[test]
-fn a_vote_forgotten_within_its_term_makes_two_leaders_in_five_gestures() {
-    falls(Rule::VoteKeptWithinTerm, Granularity::Gesture, gestures(), Property::ElectionSafety, 5);
+fn a_vote_forgotten_within_its_term_makes_two_leaders_in_five_steps() {
+    falls(Rule::VoteKeptWithinTerm, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
 }
 
 /// An AppendEntries carries everything from nextIndex, or nothing.
@@ -90,7 +90,7 @@ fn heartbeats_without_the_entries_that_wait_make_shorter_runs() {
         (Rule::HeartbeatChecked, Property::StateMachineSafety, 8),
         (Rule::MatchFromRequest, Property::LeaderCompleteness, 6),
     ] {
-        falls(rule, Granularity::Gesture, gestures(), property, steps);
+        falls(rule, Granularity::Gesture, coarse_bounds(), property, steps);
     }
 }
 
@@ -98,12 +98,12 @@ fn heartbeats_without_the_entries_that_wait_make_shorter_runs() {
 #[test]
 fn two_leaders_of_a_term_take_two_commands() {
     for (rule, steps) in [(Rule::OneVotePerTerm, 8), (Rule::VoteSurvivesCrash, 9)] {
-        falls(rule, Granularity::Gesture, gestures(), Property::StateMachineSafety, steps);
+        falls(rule, Granularity::Gesture, coarse_bounds(), Property::StateMachineSafety, steps);
     }
 }
 
 #[test]
-fn a_vote_for_any_log_loses_a_committed_entry_in_six_gestures() {
+fn a_vote_for_any_log_loses_a_committed_entry_in_six_steps() {
     falls(Rule::LogUpToDate, Granularity::Gesture, neither(), Property::LeaderCompleteness, 6);
 }
 
@@ -114,12 +114,12 @@ fn counting_copies_of_old_entries_loses_one_as_in_figure_8() {
 
 #[test]
 fn a_vote_that_is_not_on_disk_makes_two_leaders() {
-    falls(Rule::ReplyAfterFsync, Granularity::Gesture, gestures(), Property::ElectionSafety, 5);
+    falls(Rule::ReplyAfterFsync, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
 }
 
 #[test]
 fn a_term_without_its_vote_on_disk_makes_two_leaders() {
-    falls(Rule::TermAndVoteTogether, Granularity::Gesture, gestures(), Property::ElectionSafety, 5);
+    falls(Rule::TermAndVoteTogether, Granularity::Gesture, coarse_bounds(), Property::ElectionSafety, 5);
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn a_copy_that_is_not_on_disk_is_lost_after_it_was_counted() {
     falls(
         Rule::LeaderCountsSelfWhenDurable,
         Granularity::Gesture,
-        gestures(),
+        coarse_bounds(),
         Property::LeaderCompleteness,
         7,
     );
@@ -152,7 +152,7 @@ fn small(text: &str) -> SearchConfig {
 }
 
 #[test]
-fn with_every_rule_on_no_promise_falls_within_small_bounds() {
+fn with_every_rule_on_no_property_is_violated_within_small_bounds() {
     let found = run(&small("violated"));
     println!("{:?}", found.progress);
     assert_eq!((found.run, found.ended), (None, StopReason::Exhausted));
@@ -164,7 +164,10 @@ fn with_every_rule_on_no_promise_falls_within_small_bounds() {
 fn names_of_commands_make_no_states_where_every_rule_is_on() {
     for (bounds, states) in [
         (SearchBounds { term_max: 3, log_max: 2, restarts_max: 1, ..neither() }, 86_773),
-        (SearchBounds { term_max: 2, log_max: 2, restarts_max: 0, messages_max: 1, ..gestures() }, 62_236),
+        (
+            SearchBounds { term_max: 2, log_max: 2, restarts_max: 0, messages_max: 1, ..coarse_bounds() },
+            62_236,
+        ),
     ] {
         let bounds = SearchBounds { heartbeats: false, ..bounds };
         let found = run(&SearchConfig { bounds, ..small("violated") });
@@ -185,7 +188,7 @@ fn a_search_that_finds_nothing_says_which_bounds_kept_steps_back() {
     let no_terms = SearchBounds { term_max: 0, ..tiny };
     assert_eq!(advice_of(&within(no_terms, "violated")), [(BoundKind::Terms, 1), (BoundKind::Restarts, 1)]);
     // After the limit of states is reached, tighter bounds should be suggested.
-    let full = SearchConfig { states_max: 1_000, bounds: gestures(), ..small("violated") };
+    let full = SearchConfig { states_max: 1_000, bounds: coarse_bounds(), ..small("violated") };
     let tighter =
         [(BoundKind::Terms, 1), (BoundKind::Logs, 1), (BoundKind::Restarts, 0), (BoundKind::Messages, 0)];
     assert_eq!(advice_of(&full), tighter);
@@ -194,8 +197,12 @@ fn a_search_that_finds_nothing_says_which_bounds_kept_steps_back() {
 
 #[test]
 fn how_many_threads_work_changes_nothing() {
-    let within =
-        without(Rule::LogUpToDate, Granularity::Gesture, gestures(), violated(Property::LeaderCompleteness));
+    let within = without(
+        Rule::LogUpToDate,
+        Granularity::Gesture,
+        coarse_bounds(),
+        violated(Property::LeaderCompleteness),
+    );
     let found = [1, 2, 3].map(|threads| {
         let found = run(&SearchConfig { threads, ..within.clone() });
         (found.run, found.progress.states, found.progress.depth)
@@ -240,7 +247,7 @@ fn a_search_goes_on_from_where_a_run_has_come() {
     let rest = bring_to_rest(&run_so_far).unwrap();
     let from = ModelState::of(rest.world(), rest.checker());
     let term = from.servers.iter().map(|server| server.node.term().0).max().unwrap();
-    let bounds = SearchBounds { term_max: term + 2, log_max: 3, ..gestures() };
+    let bounds = SearchBounds { term_max: term + 2, log_max: 3, ..coarse_bounds() };
     let within =
         SearchConfig { from, bounds, ..SearchConfig::new(3, Granularity::Gesture, goal("committed(1)")) };
     let found = run(&within);
@@ -254,7 +261,7 @@ fn a_search_goes_on_from_where_a_run_has_come() {
 }
 
 #[test]
-fn a_search_ends_where_it_is_told_to() {
+fn a_search_ends_where_it_is_asked_to() {
     let full = SearchConfig::new(3, Granularity::Gesture, goal("violated"));
     assert_eq!(run(&SearchConfig { states_max: 40_000, ..full.clone() }).ended, StopReason::States);
     assert_eq!(run(&SearchConfig { steps_max: 4, ..full.clone() }).ended, StopReason::Steps);
@@ -275,7 +282,7 @@ fn a_wrong_next_index_does_no_harm_within_small_bounds() {
 
 #[test]
 fn a_vote_for_an_old_term_does_no_harm_within_small_bounds() {
-    let bounds = SearchBounds { term_max: 2, log_max: 2, restarts_max: 1, ..gestures() };
+    let bounds = SearchBounds { term_max: 2, log_max: 2, restarts_max: 1, ..coarse_bounds() };
     let found = run(&without(Rule::RefuseStaleVoteRequest, Granularity::Gesture, bounds, goal("violated")));
     println!("{:?}", found.progress);
     assert_eq!((found.run, found.ended), (None, StopReason::Exhausted));
@@ -305,8 +312,13 @@ fn goes_on(so_far: &Run, text: &str) -> SearchResult {
     let rest = bring_to_rest(so_far).unwrap();
     let from = ModelState::of(rest.world(), rest.checker());
     let highest = from.servers.iter().map(|server| server.node.term().0).max().unwrap();
-    let bounds =
-        SearchBounds { term_max: highest + 1, log_max: 0, restarts_max: 1, messages_max: 0, ..gestures() };
+    let bounds = SearchBounds {
+        term_max: highest + 1,
+        log_max: 0,
+        restarts_max: 1,
+        messages_max: 0,
+        ..coarse_bounds()
+    };
     let servers = from.servers.len() as u8;
     let within =
         SearchConfig { from, bounds, ..SearchConfig::new(servers, Granularity::Gesture, goal(text)) };
@@ -394,7 +406,7 @@ fn what_a_crash_can_bring_back_is_not_forgotten() {
         SearchStep::Timeout(s(2)),
         SearchStep::Rpc(RpcKind::all(s(2), s(3))),
     ];
-    let bounds = SearchBounds { restarts_max: 3, ..gestures() };
+    let bounds = SearchBounds { restarts_max: 3, ..coarse_bounds() };
     let within =
         without(Rule::ReplyAfterFsync, Granularity::Gesture, bounds, violated(Property::ElectionSafety));
     let states = wavetank::explore::states(&within, &way);

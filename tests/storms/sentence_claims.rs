@@ -60,7 +60,7 @@ fn holds(cases: &[(Option<Rule>, u64)]) {
 }
 
 #[test]
-fn what_is_said_is_so_with_all_rules_on() {
+fn sentence_claims_are_true_with_all_rules_on() {
     holds(&(0..4).map(|part| (None, 100 * part)).collect::<Vec<_>>());
 }
 
@@ -71,17 +71,17 @@ fn half(odd: u64) {
 }
 
 #[test]
-fn what_is_said_is_so_with_each_rule_off_first_half() {
+fn sentence_claims_are_true_with_each_rule_off_first_half() {
     half(1);
 }
 
 #[test]
-fn what_is_said_is_so_with_each_rule_off_second_half() {
+fn sentence_claims_are_true_with_each_rule_off_second_half() {
     half(0);
 }
 
 #[test]
-fn two_leaders_of_a_term_are_said_to_be_elected_only_where_they_were() {
+fn two_leaders_of_a_term_are_reported_to_be_elected_only_where_they_were() {
     let (mut found, mut wrong) = (0, Vec::new());
     for (seed, rule) in
         (0..seeds(40)).flat_map(|seed| [(seed, Rule::StepDownOnHigherTerm), (seed, Rule::OneVotePerTerm)])

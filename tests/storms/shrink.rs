@@ -39,7 +39,7 @@ fn one_less(recording: &Recording) -> impl Iterator<Item = Recording> {
 }
 
 #[test]
-fn a_storm_shrinks_to_a_recording_of_which_no_action_can_be_left_out() {
+fn a_fault_run_shrinks_to_a_recording_of_which_no_action_can_be_left_out() {
     let rules = [
         (FaultPlan::Figure2, Rule::OneVotePerTerm),
         (FaultPlan::Figure2, Rule::LogUpToDate),
@@ -150,7 +150,7 @@ fn a_recording_that_begins_in_a_state_shrinks_as_well() {
 }
 
 #[test]
-fn it_stops_when_told_to_or_at_its_limit_with_what_it_has() {
+fn it_stops_on_request_or_at_its_limit_with_what_it_has() {
     let large = failing_run(FaultPlan::Figure2, Rule::OneVotePerTerm);
     let first = violated_properties(&large)[0];
     let mut shown = Vec::new();
@@ -188,7 +188,7 @@ fn what_does_not_happen_can_not_be_shrunk() {
 
 /// The recordings of broken rules are scripted, in manual mode, with messages named one by one.
 #[test]
-fn every_recording_of_a_broken_rule_shrinks_to_one_in_which_the_same_promise_falls() {
+fn every_recording_of_a_broken_rule_shrinks_to_one_in_which_the_same_property_is_violated() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/broken");
     let files = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let mut paths: Vec<_> = files.filter(|path| !path.ends_with("index.json")).collect();
@@ -218,7 +218,7 @@ fn every_recording_of_a_broken_rule_shrinks_to_one_in_which_the_same_promise_fal
 }
 
 #[test]
-fn a_storm_shrinks_to_a_run_that_fails_by_the_same_rule_if_that_is_wanted() {
+fn a_fault_run_shrinks_to_a_run_that_fails_by_the_same_rule_if_that_is_wanted() {
     let off = Rules::without(&[
         Rule::OneVotePerTerm,
         Rule::QuorumOfAll,

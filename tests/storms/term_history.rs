@@ -13,7 +13,7 @@ use wavetank::timeline::tape::{MarkClass, MarkKind, ProcessStatus, ServerLaneSta
 use wavetank::timeline::{Run, SeriesPoint};
 
 /// Returns the status that the term history should show for a server.
-fn standing(world: &World, id: ServerId) -> ServerLaneState {
+fn expected_lane_state(world: &World, id: ServerId) -> ServerLaneState {
     let server = world.server(id).unwrap();
     let life = match server {
         server if server.retired => ProcessStatus::Retired,
@@ -124,7 +124,7 @@ impl WorldObserver for HistoryComparison {
         assert_eq!(self.tape.lanes().len(), world.servers().len());
         for (id, lane) in world.ids().zip(self.tape.lanes()) {
             let last = lane.last().unwrap();
-            assert_eq!(last.what, standing(world, id), "{id} after {:?}", event.what);
+            assert_eq!(last.what, expected_lane_state(world, id), "{id} after {:?}", event.what);
         }
         let cuts = self.tape.cuts().last().map_or_else(Default::default, |last| last.what);
         assert_eq!(cuts, *world.network().cuts(), "after {:?}", event.what);
@@ -155,7 +155,7 @@ fn run_with_faults(plan: FaultPlan, seed: u64, off: Rules) -> (World, HistoryCom
 }
 
 #[test]
-fn the_tape_says_what_the_world_says_after_every_event_of_random_storms() {
+fn the_term_history_says_what_the_world_says_after_every_event_of_random_fault_runs() {
     let mut seen = [0; MarkClass::ALL.len()];
     for seed in 0..seeds(60) {
         let plan = if seed % 2 == 0 { FaultPlan::All } else { FaultPlan::Figure2 };
@@ -192,7 +192,7 @@ fn the_tape_says_what_the_world_says_after_every_event_of_random_storms() {
 }
 
 #[test]
-fn until_is_the_tape_that_was_fed_only_so_far() {
+fn until_is_the_term_history_that_was_fed_only_so_far() {
     for seed in 0..seeds(60) {
         let plan = if seed % 2 == 0 { FaultPlan::All } else { FaultPlan::Figure2 };
         let off = if seed % 3 == 0 { Rules::without(&[Rule::LogUpToDate]) } else { Rules::ALL_ON };
@@ -207,7 +207,7 @@ fn until_is_the_tape_that_was_fed_only_so_far() {
 }
 
 /// Builds the term history of a run from its trace.
-fn tape_of(run: &Run, begin: &World) -> TermHistory {
+fn term_history_of(run: &Run, begin: &World) -> TermHistory {
     let mut tape = TermHistory::begin(begin);
     let mut violations = run.violations().iter().peekable();
     for event in run.events() {
@@ -229,7 +229,7 @@ fn who_joins_later_has_a_lane_from_then_on_and_none_before() {
     run.run_until(2_000_000);
     run.act(Action::Wipe { server: s(2) }).unwrap();
     let wiped = run.world().events();
-    let tape = tape_of(&run, &begin);
+    let tape = term_history_of(&run, &begin);
     let born: Vec<_> = tape.lanes().iter().map(|lane| lane.get(0).unwrap().after).collect();
     assert_eq!(born, [0, 0, 0, joined, wiped]);
     assert_eq!(tape.lanes()[1].last().unwrap().what.life, ProcessStatus::Retired);
@@ -249,7 +249,7 @@ fn the_configuration_is_that_of_the_leader_of_the_latest_term() {
     run.act(Action::Change { change, at: None }).unwrap();
     let changed = run.world().events();
     run.run_until(3_000_000);
-    let tape = tape_of(&run, &begin);
+    let tape = term_history_of(&run, &begin);
     let known = tape.configurations();
     assert_eq!(known.get(0).unwrap().what.configuration.voters, common::set("123"));
     let now = known.at(changed).unwrap();
@@ -258,7 +258,7 @@ fn the_configuration_is_that_of_the_leader_of_the_latest_term() {
 }
 
 #[test]
-fn a_broken_promise_is_marked_where_it_comes_to_light() {
+fn a_violated_property_is_marked_where_it_comes_to_light() {
     let off = Rules::without(&[Rule::LogUpToDate, Rule::OneVotePerTerm]);
     let mut seen = 0;
     for seed in 0..10 {
@@ -289,7 +289,7 @@ fn cuts_begin_and_end() {
     run.run_until(10_000);
     run.act(groups("1 23")).unwrap_err();
     run.act(Action::Heal).unwrap();
-    let tape = tape_of(&run, &begin);
+    let tape = term_history_of(&run, &begin);
     assert_eq!(tape.lanes()[0].get(0).unwrap().what.role, RoleName::Leader);
     let cuts: Vec<_> = tape.cuts().iter().map(|cut| (cut.at_us, cut.what[0], cut.what[1])).collect();
     assert_eq!(cuts, [(0, common::set("23"), common::set("1")), (10_000, common::set(""), common::set(""))]);

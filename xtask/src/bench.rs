@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_cannot_be_measured_is_said_in_a_sentence() {
+    fn what_cannot_be_measured_is_reported_in_a_sentence() {
         assert_eq!(rounds("9"), Ok(9));
         for text in ["few", "0", "-1", ""] {
             assert!(rounds(text).unwrap_err().contains("is no number of rounds"), "{text}");

@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_par_is_found_and_corrected_where_it_stands() {
+    fn the_fewest_moves_are_found_and_corrected_in_place() {
         let text = "# Two kings\nminutes: 2\npar: 4\n\nMake two leaders.\n";
         assert_eq!(par_of(text).as_deref(), Some("4"));
         assert_eq!(with_par(text, "5"), text.replace('4', "5"));

@@ -159,7 +159,7 @@ fn describe_cycle_imports(ring: &[&str], doors: &BTreeMap<String, BTreeSet<Strin
 mod tests {
     use super::*;
 
-    fn said(files: &[(&str, &str)]) -> Vec<String> {
+    fn cycle_messages(files: &[(&str, &str)]) -> Vec<String> {
         let module = |path: &str| path.split("::").map(str::to_string).collect();
         let files: Vec<_> = files.iter().map(|(path, text)| (module(path), (*text).to_string())).collect();
         find_cycles(&read_all(&files))
@@ -169,7 +169,10 @@ mod tests {
     fn two_files_that_import_each_other_are_a_ring() {
         let files =
             [("sim", ""), ("sim::net", "use super::event::Event;"), ("sim::event", "use crate::net::Net;")];
-        assert_eq!(said(&files), ["`sim`: event, net import each other: event -> net; net -> event"]);
+        assert_eq!(
+            cycle_messages(&files),
+            ["`sim`: event, net import each other: event -> net; net -> event"]
+        );
     }
 
     #[test]
@@ -183,19 +186,19 @@ mod tests {
             ("ui::other", ""),
         ];
         assert_eq!(
-            said(&files),
+            cycle_messages(&files),
             ["`ui`: export, kept, tank import each other: export -> tank; kept -> export; tank -> kept"]
         );
     }
 
     #[test]
-    fn what_a_folder_hands_on_is_looked_up_where_it_comes_from() {
+    fn what_a_folder_reexports_is_looked_up_where_it_comes_from() {
         let files = [
             ("sim", "pub use net::Net; pub(crate) use event::{Event as E, Kind};"),
             ("sim::net", "use super::Kind;"),
             ("sim::event", "use super::Net;"),
         ];
-        assert_eq!(said(&files).len(), 1);
+        assert_eq!(cycle_messages(&files).len(), 1);
     }
 
     #[test]
@@ -204,18 +207,18 @@ mod tests {
             ("check", "mod order; pub struct Look; fn all() { order::new(); }"),
             ("check::order", "use super::Look; mod tests { use super::*; }"),
         ];
-        assert_eq!(said(&files), [""; 0]);
+        assert_eq!(cycle_messages(&files), [""; 0]);
     }
 
     #[test]
     fn one_direction_is_no_ring() {
         let files = [("kv", ""), ("kv::a", "use super::b::B;"), ("kv::b", "use super::c::C;"), ("kv::c", "")];
-        assert_eq!(said(&files), [""; 0]);
+        assert_eq!(cycle_messages(&files), [""; 0]);
     }
 
     #[test]
     fn the_protocol_is_one_text() {
         let files = [("raft", ""), ("raft::a", "use super::b::B;"), ("raft::b", "use super::a::A;")];
-        assert_eq!(said(&files), [""; 0]);
+        assert_eq!(cycle_messages(&files), [""; 0]);
     }
 }

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     /// Returns the check's messages for `source` in the file `path`, without their locations.
-    fn said(path: &str, source: &str) -> Vec<String> {
+    fn breach_messages(path: &str, source: &str) -> Vec<String> {
         breaches_in(Path::new(path), source)
             .into_iter()
             .map(|breach| breach.splitn(3, ':').nth(2).unwrap().trim().to_string())
@@ -122,7 +122,7 @@ mod tests {
             ("attic/mod.rs", "use crate::raft::Node;", 1),
         ];
         for (path, source, expected) in cases {
-            let breaches = said(&format!("crates/sim/src/{path}"), source);
+            let breaches = breach_messages(&format!("crates/sim/src/{path}"), source);
             assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
         }
     }
@@ -141,12 +141,12 @@ mod tests {
             ("src/ui/mod.rs", "pub use self::page::start::start; use crate::ui::state;", 0),
         ];
         for (path, source, expected) in cases {
-            let breaches = said(path, source);
+            let breaches = breach_messages(path, source);
             assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
         }
         let source = "use crate::ui::runs::saved_runs;";
         assert_eq!(
-            said("src/ui/state/mod.rs", source),
+            breach_messages("src/ui/state/mod.rs", source),
             ["`state` imports from `runs`, which is not below it."]
         );
     }
@@ -154,7 +154,7 @@ mod tests {
     #[test]
     fn a_breach_says_what_is_wrong() {
         assert_eq!(
-            said("src/ui/state/mod.rs", "use crate::ui::{runs, RunStore};"),
+            breach_messages("src/ui/state/mod.rs", "use crate::ui::{runs, RunStore};"),
             [
                 "`state` imports from `runs`, which is not below it.",
                 "`state` names `wavetank::ui::RunStore`: name it by its layer.",

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn faults_are_found_where_they_stand() {
+    fn faults_are_found_with_their_locations() {
         let machine = ["/place/of/mine".to_string(), format!("/{}/", "home")];
         let crates_io = format!("source = \"{CRATES_IO}\"");
         let home = format!("cd /{}/me/wavetank", "home");

@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_flag_and_value_may_stand_alone() {
+    fn what_is_flag_and_value_may_have_no_value() {
         let read = |line: &str| {
             let words: Vec<String> = line.split_whitespace().map(str::to_string).collect();
             let options = TaskArguments::parse(&words, &["--of"], &["--of", "--port"]).unwrap();

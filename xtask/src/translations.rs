@@ -249,7 +249,7 @@ mod tests {
         assert_eq!(not_in("a page\na locale-12\nb locale-12\n", &all), ["b", "c"]);
     }
 
-    fn said(source: &str, file: &str) -> Vec<String> {
+    fn difference_messages(source: &str, file: &str) -> Vec<String> {
         let calls = calls(&tokens(source)).into_iter().map(|call| (format!("a.rs:{}", call.line), call));
         differences(&calls.collect::<Vec<_>>(), &messages(file))
     }
@@ -259,7 +259,7 @@ mod tests {
     #[test]
     fn code_and_catalogue_agree() {
         let source = "say!(\"granted\", voter, candidate = all([a, b], c)); f(say!(\"none\", n = 1, x = say!(\"none\", x, n)));";
-        assert_eq!(said(source, FILE), [""; 0]);
+        assert_eq!(difference_messages(source, FILE), [""; 0]);
     }
 
     #[test]
@@ -278,10 +278,10 @@ mod tests {
     }
 
     #[test]
-    fn every_difference_is_told_with_its_place() {
+    fn every_difference_is_reported_with_its_place() {
         let source = "\nsay!(\"granted\", voter, term);\nsay!(\"nome\")";
         assert_eq!(
-            said(source, FILE),
+            difference_messages(source, FILE),
             [
                 "a.rs:2: `granted` needs the argument `candidate`.",
                 "a.rs:2: `granted` has no use for the argument `term`.",

@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_action_is_said_in_a_sentence() {
+    fn an_invalid_action_is_reported_in_a_sentence() {
         let table = [
             (r#"{"explode":"S1"}"#, "unknown variant `explode`"),
             (r#"{"crash":"<b>"}"#, "not a server"),
@@ -437,7 +437,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_setup_is_said_in_a_sentence() {
+    fn an_invalid_setup_is_reported_in_a_sentence() {
         let table = [
             (r#"{"sevrers":5}"#, "unknown field `sevrers`"),
             (r#"{"servers":40}"#, "40 servers"),

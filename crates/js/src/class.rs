@@ -263,7 +263,7 @@ impl Core {
     /// # Errors
     /// `BAD_ARGUMENT`, when there is no such event.
     pub fn explain(&self, event: &JsValue) -> Result<String, JsValue> {
-        self.told(event).map(|sentence| sentence.to_string())
+        self.event_sentence(event).map(|sentence| sentence.to_string())
     }
 
     /// Returns the facts that an event's description asserts, as data.
@@ -271,10 +271,10 @@ impl Core {
     /// # Errors
     /// `BAD_ARGUMENT`, when there is no such event.
     pub fn claims(&self, event: &JsValue) -> JsResult {
-        plain(&self.told(event)?.claims)
+        plain(&self.event_sentence(event)?.claims)
     }
 
-    fn told(&self, event: &JsValue) -> Result<EventSentence, JsValue> {
+    fn event_sentence(&self, event: &JsValue) -> Result<EventSentence, JsValue> {
         let id = number(event, "event", 0.0, EVENT_MAX)? as u64;
         let world = self.timeline.run().world();
         let to = world.events().min(id + 1);

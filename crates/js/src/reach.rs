@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gesture_that_cannot_be_replayed_is_reported_as_a_bug() {
+    fn a_search_step_that_cannot_be_replayed_is_reported_as_a_bug() {
         let start = explore::new_manual_run(3, Rules::ALL_ON).unwrap();
         // A follower has no heartbeat timer.
         let why = replayed(start, &[], &[SearchStep::Beat(ServerId::new(1).unwrap())]).unwrap_err();

@@ -34,7 +34,7 @@ fn depths(setup: &SearchConfig) -> Vec<(Property, usize)> {
 }
 
 #[test]
-fn a_rule_that_is_off_violates_these_properties_in_so_many_gestures() {
+fn a_rule_that_is_off_violates_these_properties_in_so_many_steps() {
     // The search stops at eight steps. Other violations may need more.
     let cases: [(Rule, &[(Property, usize)]); 16] = [
         (
@@ -111,7 +111,7 @@ fn what_is_taken_for_one_state_changes_no_answer() {
 }
 
 #[test]
-fn a_run_that_was_found_can_be_done_again_and_its_last_gesture_violates() {
+fn a_run_that_was_found_can_be_done_again_and_its_last_step_violates() {
     for rule in
         [Rule::StepDownOnHigherTerm, Rule::DropStaleReplies, Rule::TermSurvivesCrash, Rule::DeleteConflicts]
     {
@@ -209,7 +209,7 @@ fn what_is_beyond_the_program_is_refused_with_the_limits() {
 }
 
 #[test]
-fn a_gesture_is_a_sentence() {
+fn a_search_step_has_a_sentence() {
     let ask = SearchStep::Ask { candidate: 0, voter: 1, passage: RpcDelivery::ReplyHeld };
     assert_eq!(ask.to_string(), "S1 asks S2 for its vote; the request arrives, its reply is held.");
     let setup = SearchConfig::default();

@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_run_is_calm() {
+    fn a_new_run_has_no_faults() {
         let run = Run::new(&Setup::new(5, 1)).unwrap();
         assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some("calm"));
     }

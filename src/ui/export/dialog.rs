@@ -70,7 +70,7 @@ enum ExportStatus {
 }
 
 /// The size of the cluster in an exported picture, independent of the window's.
-const STAGE: PixelSize = PixelSize { width: 720.0, height: 560.0 };
+const CLUSTER_SIZE: PixelSize = PixelSize { width: 720.0, height: 560.0 };
 
 #[component]
 fn ExportForm() -> Html {
@@ -112,7 +112,7 @@ fn ExportForm() -> Html {
                 </div>
             }
             <div class="export-room" aria-hidden="true" ref={room.clone()}>
-                if choice.what.has_stage() { <ClusterPanel layout={ClusterLayout::ring(STAGE)} detailed=true /> }
+                if choice.what.has_cluster_view() { <ClusterPanel layout={ClusterLayout::ring(CLUSTER_SIZE)} detailed=true /> }
                 if choice.what.has_logs() { <LogsPicture {first} last={end} /> }
             </div>
             <div class="export-end">

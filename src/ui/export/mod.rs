@@ -70,8 +70,10 @@ fn picture(
     };
 
     let find = |name| room.as_ref()?.query_selector(name).ok()?;
-    let names =
-        [choice.what.has_stage().then_some("svg.stage"), choice.what.has_logs().then_some(".log-grid")];
+    let names = [
+        choice.what.has_cluster_view().then_some("svg.stage"),
+        choice.what.has_logs().then_some(".log-grid"),
+    ];
     let sources: Option<Vec<Element>> = names.into_iter().flatten().map(find).collect();
     sources
         .and_then(|sources| standalone_svg::of(&sources, &look).ok())

@@ -47,7 +47,7 @@ impl ExportSubject {
 
     /// Whether the image includes the cluster.
     #[must_use]
-    pub fn has_stage(self) -> bool {
+    pub fn has_cluster_view(self) -> bool {
         matches!(self, ExportSubject::Stage | ExportSubject::StageAndLogs)
     }
 
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_that_are_not_there_or_too_many_are_told_of() {
+    fn columns_that_are_not_there_or_too_many_are_reported() {
         let (drawn, why) = columns((Some(1), None), 1000);
         assert_eq!(drawn, (801, 1000));
         assert_eq!(why.unwrap().to_string(), "One picture holds up to 200 columns. Showing 801 to 1,000.");

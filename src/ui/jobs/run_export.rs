@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn how_far_it_is_is_told_on_the_way() {
+    fn progress_is_reported() {
         let order = order(ExportFormat::Words(EventFilter::ALL), 60_000_000);
         let reported = RefCell::new(Vec::new());
         write(&order, &|update| {

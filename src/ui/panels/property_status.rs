@@ -188,7 +188,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_undecided_property_is_not_said_to_hold() {
+    fn an_undecided_property_is_not_reported_to_hold() {
         let property = Property::Linearizability;
         assert_eq!(hint(&[property], None, true).to_string(), "Linearizability is undecided");
         let section = format!("{:?}", draw_property(property, None, Some(2), "", &Callback::noop()));

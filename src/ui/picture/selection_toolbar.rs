@@ -161,7 +161,7 @@ fn focus_if_chosen_by_key(row: Option<Element>) -> Option<()> {
 mod tests {
     use super::*;
 
-    const STAGE: WindowRect = WindowRect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
+    const CLUSTER_VIEW: WindowRect = WindowRect { left: 0.0, top: 0.0, right: 1000.0, bottom: 500.0 };
 
     fn server(left: f64, top: f64) -> WindowRect {
         WindowRect { left, top, right: left + 100.0, bottom: top + 100.0 }
@@ -178,7 +178,7 @@ mod tests {
             (server(0.0, 400.0), vec![server(50.0, 290.0), server(200.0, 435.0)], (100.0, 400.0)),
         ];
         for (server, others, corner) in table {
-            let row = choose_position((200.0, 30.0), server, STAGE, &others).unwrap();
+            let row = choose_position((200.0, 30.0), server, CLUSTER_VIEW, &others).unwrap();
             assert_eq!((row.left, row.top), corner, "{server:?}");
         }
     }

@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn every_term_has_a_meaning_and_a_source_of_its_own() {
+    fn every_term_has_a_definition_and_a_source_of_its_own() {
         let told = |say: fn(&'static str) -> LocalizedText| {
             let texts = TERMS.map(|term| say(term).to_string());
             assert!(

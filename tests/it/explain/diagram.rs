@@ -401,7 +401,7 @@ fn an_idle_cluster_folds_into_one_quiet_stretch() {
 }
 
 #[test]
-fn what_a_server_was_is_told_span_by_span() {
+fn what_a_server_was_is_described_span_by_span() {
     let mut run = cluster(3, 7);
     let first = any_leader(&mut run);
     wait(&mut run, 100);

@@ -51,7 +51,7 @@ fn act(run: &mut Run, action: Action) {
     }
 }
 
-fn stand(run: &mut Run, candidate: u8) {
+fn start_election(run: &mut Run, candidate: u8) {
     act(run, Action::Fire { server: s(candidate), timer: Timer::Election });
 }
 
@@ -229,15 +229,15 @@ fn in_time() -> Vec<QuestionCase> {
 fn typed() -> Vec<QuestionCase> {
     // The voter's log is newer; another voter has voted already.
     let mut refused = by_hand("S1:F2 11 / S2:F2 122 c1 / S3:F2 11", &[]);
-    stand(&mut refused, 1);
+    start_election(&mut refused, 1);
     deliver(&mut refused, 1, 2);
     deliver(&mut refused, 1, 3);
-    stand(&mut refused, 2);
+    start_election(&mut refused, 2);
 
     // Two candidates of four share the votes.
     let mut split = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1", &[]);
-    stand(&mut split, 1);
-    stand(&mut split, 2);
+    start_election(&mut split, 1);
+    start_election(&mut split, 2);
     deliver(&mut split, 1, 3);
     deliver(&mut split, 3, 1);
     deliver(&mut split, 2, 4);
@@ -245,7 +245,7 @@ fn typed() -> Vec<QuestionCase> {
     deliver(&mut split, 2, 3);
 
     let mut outdated = by_hand("S1:F1 1 / S2:F1 11 / S3:F4 1", &[]);
-    stand(&mut outdated, 1);
+    start_election(&mut outdated, 1);
     deliver(&mut outdated, 1, 2);
     deliver(&mut outdated, 1, 3);
 
@@ -379,7 +379,7 @@ fn typed() -> Vec<QuestionCase> {
 /// Cases in which a rule is off.
 fn with_rules_off() -> Vec<QuestionCase> {
     let mut any_log = by_hand("S1:F2 11 c1 / S2:F2 122 c2 / S3:F2 122 c3", &[Rule::LogUpToDate]);
-    stand(&mut any_log, 1);
+    start_election(&mut any_log, 1);
     deliver(&mut any_log, 1, 3);
     deliver(&mut any_log, 3, 1);
 
@@ -392,11 +392,11 @@ fn with_rules_off() -> Vec<QuestionCase> {
 
     let mut forgetful =
         by_hand("S1:F2 12 / S2:F2 12 / S3:F2 12", &[Rule::VoteSurvivesCrash, Rule::LogSurvivesCrash]);
-    stand(&mut forgetful, 1);
+    start_election(&mut forgetful, 1);
     deliver(&mut forgetful, 1, 2);
 
     let mut twice = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[Rule::CountVotesOnce]);
-    stand(&mut twice, 1);
+    start_election(&mut twice, 1);
     deliver(&mut twice, 1, 2);
     let votes: Vec<_> = twice
         .world()
@@ -568,8 +568,8 @@ fn found(run: &Run, text: &str) -> String {
 #[test]
 fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     deliver(&mut run, 1, 2);
     deliver(&mut run, 2, 3);
     for _ in 0..2 {
@@ -578,7 +578,7 @@ fn a_refused_vote_is_found_even_after_the_voter_has_granted_another() {
         }
         let SearchMatch::Question(asked) = find(&run, "refused vote", [])[0] else { panic!("no question") };
         assert!(asked.answer(&run).text.starts_with("In term 2, S2 "));
-        stand(&mut run, 1);
+        start_election(&mut run, 1);
         deliver(&mut run, 1, 2);
     }
     assert_eq!(found(&run, "why did s2 vote for s1"), "Why did S2 vote for S1?");
@@ -798,7 +798,7 @@ fn a_run_that_loses_an_entry_loses_it() {
 #[test]
 fn a_message_is_tried_before_it_arrives() {
     let mut run = by_hand("S1:F2 11 / S2:F2 122 c1 / S3:F2 11", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     let request =
         run.world().network().packets().map(|it| it.name).find(|it| it.to.server() == Some(s(2))).unwrap();
     let digest = run.digest();
@@ -813,7 +813,7 @@ fn a_message_is_tried_before_it_arrives() {
 }
 
 #[test]
-fn an_entry_has_a_story() {
+fn an_entry_has_a_history() {
     let mut run = elected(SimOptions::default());
     let leader = leader(&run);
     act(&mut run, put("x", "1"));
@@ -831,7 +831,7 @@ fn votes_are_split_once_no_candidate_can_win() {
     let mut run = by_hand("S1 1 / S2 1 / S3 1 / S4 1 / S5 1", &[]);
     for candidate in 1..=4 {
         assert_eq!(split(&run), None, "{candidate}");
-        stand(&mut run, candidate);
+        start_election(&mut run, candidate);
     }
     let term = run.world().server(s(1)).unwrap().node.term();
     // S5 can still give a second vote to one of the four, and no more.
@@ -841,7 +841,7 @@ fn votes_are_split_once_no_candidate_can_win() {
     let refused = RunQuestion::Vote { voter: s(2), candidate: s(1) };
     assert_eq!(about_server(&run, s(1))[0], refused, "what matters to a candidate is asked first");
     // The next timeout begins another term, which can be won.
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     assert_eq!(split(&run), None);
     deliver(&mut run, 1, 5);
     deliver(&mut run, 5, 1);
@@ -851,10 +851,10 @@ fn votes_are_split_once_no_candidate_can_win() {
 }
 
 #[test]
-fn who_was_elected_is_told_with_the_other_candidates() {
+fn who_was_elected_is_reported_with_the_other_candidates() {
     let mut run = by_hand("S1 1 / S2 1 / S3 1", &[]);
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     deliver(&mut run, 1, 3);
     deliver(&mut run, 3, 1);
     let answer = QuestionAtEvent::from(RunQuestion::Server(ServerQuestion::ELECTED, s(1))).answer(&run);
@@ -872,8 +872,8 @@ fn a_deposed_leader_that_loses_an_entry_is_asked_about_the_entry_and_then_about_
     };
     act(&mut run, propose(1, "x", "1"));
     // Two servers become candidates in term 2. The first wins.
-    stand(&mut run, 4);
-    stand(&mut run, 5);
+    start_election(&mut run, 4);
+    start_election(&mut run, 5);
     for voter in [2, 3] {
         deliver(&mut run, 4, voter);
         deliver(&mut run, voter, 4);

@@ -42,7 +42,7 @@ fn settle(run: &mut Run) {
     while run.step().is_some() {}
 }
 
-fn stand(run: &mut Run, candidate: u8) {
+fn start_election(run: &mut Run, candidate: u8) {
     run.act(Action::Fire { server: s(candidate), timer: Timer::Election }).unwrap();
     settle(run);
 }
@@ -80,7 +80,7 @@ fn begins_in_capitals(text: &str) -> bool {
     text.split(". ").all(|sentence| !sentence.starts_with(char::is_lowercase))
 }
 
-fn said(run: &Run, event: &Event) -> String {
+fn event_text(run: &Run, event: &Event) -> String {
     sentence(event, TraceContext::of(run)).to_string()
 }
 
@@ -106,7 +106,7 @@ const SLICES: &[RuleExplanationCase] = &[
         rule: Rule::RefuseStaleVoteRequest,
         state: "S1:F1 1 / S2:F1 1 / S3:F4 1",
         act: |run| {
-            stand(run, 1);
+            start_election(run, 1);
             deliver(run, 1, 3);
         },
         because: "the request is for term 2, but the voter is already in term 4",
@@ -117,8 +117,8 @@ const SLICES: &[RuleExplanationCase] = &[
         rule: Rule::OneVotePerTerm,
         state: "S1:F1 1 / S2:F1 1 / S3:F1 1",
         act: |run| {
-            stand(run, 1);
-            stand(run, 2);
+            start_election(run, 1);
+            start_election(run, 2);
             deliver(run, 1, 3);
             deliver(run, 3, 1);
             deliver(run, 2, 3);
@@ -132,7 +132,7 @@ const SLICES: &[RuleExplanationCase] = &[
         rule: Rule::LogUpToDate,
         state: "S1:F2 11 c1 / S2:F2 122 c2 / S3:F2 122 c3",
         act: |run| {
-            stand(run, 1);
+            start_election(run, 1);
             deliver(run, 1, 3);
             deliver(run, 3, 1);
         },
@@ -153,7 +153,7 @@ const SLICES: &[RuleExplanationCase] = &[
             settle(run);
             deliver(run, 2, 1);
             // Those who have not stored entry 3 elect a leader who does not have it.
-            stand(run, 2);
+            start_election(run, 2);
             deliver(run, 2, 3);
             deliver(run, 3, 2);
         },
@@ -165,8 +165,8 @@ const SLICES: &[RuleExplanationCase] = &[
         rule: Rule::VoteSurvivesCrash,
         state: "S1:F1 1 / S2:F1 1 / S3:F1 1",
         act: |run| {
-            stand(run, 1);
-            stand(run, 2);
+            start_election(run, 1);
+            start_election(run, 2);
             deliver(run, 1, 3);
             deliver(run, 3, 1);
             run.act(Action::Crash { server: s(3) }).unwrap();
@@ -188,12 +188,12 @@ fn a_decision_is_explained_with_both_values() {
         let event = deciding(&run, slice.rule);
         let words = describe_guard(guard_of(event, slice.rule));
         assert!(words.starts_with(slice.because), "{}: {words}", slice.rule);
-        assert!(said(&run, event).starts_with(slice.on), "{}: {}", slice.rule, said(&run, event));
+        assert!(event_text(&run, event).starts_with(slice.on), "{}: {}", slice.rule, event_text(&run, event));
     }
 }
 
 #[test]
-fn with_its_rule_off_the_step_passes_and_a_promise_falls() {
+fn with_its_rule_off_the_step_passes_and_a_property_is_violated() {
     for slice in SLICES {
         let mut whole = by_hand(slice.state, &[]);
         (slice.act)(&mut whole);
@@ -205,7 +205,7 @@ fn with_its_rule_off_the_step_passes_and_a_promise_falls() {
         let guard = guard_of(event, slice.rule);
         assert!(guard.broken(), "{}", slice.rule);
         assert!(describe_guard(guard).contains(". The rule is off, so "), "{}", describe_guard(guard));
-        assert!(said(&broken, event).contains("A rule is off here"), "{}", said(&broken, event));
+        assert!(event_text(&broken, event).contains("A rule is off here"), "{}", event_text(&broken, event));
         let fallen: Vec<Property> = broken.violations().iter().map(|violation| violation.property).collect();
         // A more basic property may be violated first.
         match slice.falls {
@@ -234,10 +234,10 @@ fn a_clicked_rule_is_graded_by_the_decision_that_counted() {
 #[test]
 fn a_vote_that_nothing_refused_was_decided_by_no_rule() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     let event = deciding(&run, Rule::LogUpToDate);
-    assert!(said(&run, event).starts_with("S2 votes for S1 in term 2"), "{}", said(&run, event));
+    assert!(event_text(&run, event).starts_with("S2 votes for S1 in term 2"), "{}", event_text(&run, event));
     let vote = why_vote(event).unwrap();
     assert!(vote.granted);
     assert!(vote.sentence.contains("at least as up to date"), "{}", vote.sentence);
@@ -292,7 +292,7 @@ fn every_event_of_a_busy_run_is_one_sentence_of_a_known_kind() {
 }
 
 #[test]
-fn an_election_and_a_write_tell_their_story() {
+fn an_election_and_a_write_are_described() {
     let mut run = Run::new(&Setup::new(3, 7)).unwrap();
     run.run_until(600_000);
     run.act(put("x", "1")).unwrap();
@@ -337,7 +337,7 @@ fn a_commit_names_those_whose_copies_counted_then_and_not_those_of_today() {
 #[test]
 fn a_sentence_concerns_the_servers_that_it_names_and_no_others() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     for voter in [2, 4] {
         deliver(&mut run, 1, voter);
         deliver(&mut run, voter, 1);
@@ -368,7 +368,7 @@ fn a_refusal_of_appendentries_names_the_index_and_the_end_of_the_log() {
     deliver(&mut run, 1, 2);
     let event = deciding(&run, Rule::PrevLogIndex);
     assert_eq!(
-        said(&run, event),
+        event_text(&run, event),
         "S2 rejects S1's AppendEntries: it lacks entry 4. Its log ends at entry 2 (§5.3)."
     );
     assert_eq!(decided_by(event), Some(Rule::PrevLogIndex));
@@ -400,7 +400,7 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     let event = deciding(&run, Rule::CommitOnlyCurrentTerm);
     assert_eq!(decided_by(event), Some(Rule::CommitOnlyCurrentTerm));
     assert!(
-        said(&run, event)
+        event_text(&run, event)
             .contains("The last entry with enough copies is from term 2, not from the current term 4")
     );
 
@@ -434,7 +434,7 @@ fn a_vote_is_tried_on_clones_and_agrees_with_what_then_happens() {
             let digest = run.digest();
             let verdict = would_vote(run.world(), s(voter), s(candidate)).unwrap();
             assert_eq!(run.digest(), digest);
-            stand(&mut run, candidate);
+            start_election(&mut run, candidate);
             deliver(&mut run, candidate, voter);
             let vote = run.events().iter().rev().find_map(|event| why_vote(event)).unwrap();
             assert_eq!(vote.granted, verdict.granted, "{}", verdict.sentence);
@@ -506,7 +506,7 @@ fn whoever_gives_up_what_it_was_is_named_with_the_reason() {
             event.server == Some(s(1)) && matches!(event.what, EventKind::Delivered { .. })
         };
         let event = run.events().iter().find(gave_up).expect("it arrives");
-        let sentence = said(&run, event);
+        let sentence = event_text(&run, event);
         assert!(sentence.starts_with(expected), "{state}\n{sentence}\n{expected}");
     }
 }

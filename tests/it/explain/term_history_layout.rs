@@ -164,7 +164,7 @@ fn an_hour_is_painted_with_no_more_shapes_than_a_minute() {
 }
 
 #[test]
-fn a_tape_beyond_its_end_shows_nothing() {
+fn a_term_history_beyond_its_end_shows_nothing() {
     let (tape, end_us) = &tapes()[0];
     let window = VisibleRange { measure: AxisUnit::Time, from: end_us + 1e6, span: 1e6, width: 500.0 };
     assert_eq!(TermHistoryPicture::of(tape, &window, *end_us).shapes(), 0);

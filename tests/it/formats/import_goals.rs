@@ -4,7 +4,7 @@ use wavetank::import::{ClusterLog, ClusterLogView, StreamReader, find_goal, judg
 
 const OVSDB: [&str; 3] = ["ovsdb/replaced/a.db", "ovsdb/replaced/b.db", "ovsdb/replaced/c.db"];
 
-fn account(paths: &[&str]) -> ClusterLog {
+fn import_cluster(paths: &[&str]) -> ClusterLog {
     let read = |path: &&str| {
         let mut intake = StreamReader::new(path.rsplit('/').next().unwrap());
         intake
@@ -17,7 +17,7 @@ fn account(paths: &[&str]) -> ClusterLog {
 
 /// Checks a table of goals. Each line expects a source location, `never`, or `?` with the unknown variables.
 fn check(paths: &[&str], table: &str) {
-    let account = account(paths);
+    let account = import_cluster(paths);
     for (goal, expected) in table.lines().filter_map(|line| line.split_once(" | ")) {
         let sought = find_goal(&account, &judge(&account), &goal.parse().unwrap()).unwrap();
         let seen = match sought.fact {
@@ -72,8 +72,10 @@ fn a_leader_that_was_killed_is_not_taken_for_a_second_one() {
 #[test]
 fn a_view_has_a_step_where_the_goal_holds() {
     for goal in ["leaders >= 2", "violated(ElectionSafety)"] {
-        let view =
-            ClusterLogView::with_goal(&account(&["tla/two-leaders.itf.json"]), Some(&goal.parse().unwrap()));
+        let view = ClusterLogView::with_goal(
+            &import_cluster(&["tla/two-leaders.itf.json"]),
+            Some(&goal.parse().unwrap()),
+        );
         let step = &view.steps[view.goal.unwrap().step.unwrap()];
         assert_eq!(step.sentence, format!("The goal holds: {goal}"));
         assert_eq!(step.place, view.steps.iter().rfind(|step| step.violates).unwrap().place);

@@ -57,7 +57,7 @@ fn an_arrow_joins_equal_messages_and_is_uncertain_if_several_fit() {
 }
 
 #[test]
-fn a_message_is_told_with_its_fields() {
+fn a_message_is_described_with_its_fields() {
     let told: Vec<_> = view(&trace("s7 r7")).diagram.into_iter().filter_map(|point| point.sentence).collect();
     let fields = "(term: 3, index: 7, entries: 0)";
     assert_eq!(told, [format!("1 sends MsgApp to 2 {fields}"), format!("2 receives MsgApp from 1 {fields}")]);
@@ -98,7 +98,7 @@ fn files_without_messages_have_no_diagram() {
 }
 
 #[test]
-fn each_value_of_a_server_stands_in_the_line_that_is_named_for_it() {
+fn each_value_of_a_server_is_in_the_line_that_is_named_for_it() {
     let view = view(OVSDB);
     let row = view.steps.iter().flat_map(|step| &step.changed).rfind(|row| row.standing.server == 0).unwrap();
     for (field, text) in [
@@ -135,7 +135,7 @@ fn an_empty_log_in_a_trace_is_known_to_be_empty() {
 }
 
 #[test]
-fn messages_that_differ_only_in_commit_or_log_term_are_told_apart() {
+fn messages_that_differ_only_in_commit_or_log_term_are_distinguished() {
     for field in ["commit", "logTerm"] {
         let with =
             |word, value| trace(word).replace("\"reject\"", &format!("\"{field}\":{value},\"reject\""));
@@ -160,7 +160,7 @@ fn faults(view: &ClusterLogView) -> String {
 }
 
 #[test]
-fn the_testers_partitions_and_crashes_are_on_the_tape() {
+fn the_testers_partitions_and_crashes_are_in_the_term_history() {
     assert_eq!(faults(&view(PARTITIONS)), "--- ABB --- ACB BBA ---");
     let crashes = faults(&view(include_str!("../../foreign/mit-6.5840/crashes.html")));
     assert!(
@@ -177,7 +177,7 @@ fn a_page_with_operations_is_a_history_but_has_its_faults_too() {
 }
 
 #[test]
-fn a_long_story_keeps_both_ends() {
+fn a_long_list_of_key_events_keeps_both_ends() {
     let log: String = (1..=9000).map(|n| format!("a {{\"a\":{n}}} event {n}\n")).collect();
     let steps = view(&log).steps;
     let seen = [999, 1000, 1999].map(|step| (steps[step].sentence.as_str(), steps[step].left_out));

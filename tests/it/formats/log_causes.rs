@@ -1,12 +1,12 @@
 //! Tests the import of pasted server logs: attributing lines, unknown prefixes, the reasons for elections,
 //! and limits.
 
-use super::real_systems::{account, files, opened, violated};
+use super::real_systems::{files, import_cluster, opened, violated};
 use wavetank::import::cluster_log::ClusterLog;
 use wavetank::import::{LogVerdict, history, judge, key_events, nothing_read};
 
 fn made(name: &str, end: &str) -> ClusterLog {
-    account(&files(&format!("made/{name}"), &[end]))
+    import_cluster(&files(&format!("made/{name}"), &[end]))
 }
 
 fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
@@ -14,7 +14,7 @@ fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 /// Formats each key event after its line number and its time in seconds.
-fn told(account: &ClusterLog) -> Vec<String> {
+fn key_event_lines(account: &ClusterLog) -> Vec<String> {
     let start = account.facts[0].at_us.unwrap_or(0);
     let line = |line: wavetank::import::ImportedKeyEvent| {
         let fact = &account.facts[line.fact];
@@ -31,20 +31,20 @@ fn an_address_without_a_host_identifies_no_server() {
         for (_, bytes) in &mut logs {
             *bytes = String::from_utf8_lossy(bytes).replace("[::]:8201", address).into();
         }
-        let healthy = account(&logs);
+        let healthy = import_cluster(&logs);
         let mut leaders: Vec<u32> = healthy.leaders().values().map(|leader| leader.server).collect();
         leaders.sort_unstable();
         leaders.dedup();
         assert_eq!((leaders.len(), violated(&healthy).len()), (3, 0), "{address}");
-        assert!(!told(&healthy).concat().contains("comes back"), "{address}");
+        assert!(!key_event_lines(&healthy).concat().contains("comes back"), "{address}");
     }
 }
 
 #[test]
-fn each_attempt_is_told_at_its_own_line_and_time() {
+fn each_attempt_is_reported_at_its_own_line_and_time() {
     let own = "192.0.2.1:8201";
     assert_eq!(
-        told(&made("attempts", "three-elections.log")),
+        key_event_lines(&made("attempts", "three-elections.log")),
         [
             format!("1 0s {own} starts an election for term 4"),
             format!("2 7s {own} starts an election for term 5"),
@@ -52,7 +52,7 @@ fn each_attempt_is_told_at_its_own_line_and_time() {
         ]
     );
     assert_eq!(
-        told(&made("attempts", "lost-election.log")),
+        key_event_lines(&made("attempts", "lost-election.log")),
         [
             format!("1 0s {own} tries to win term 9"),
             format!("2 1s {own} has not won, and becomes a follower again")
@@ -61,7 +61,7 @@ fn each_attempt_is_told_at_its_own_line_and_time() {
 }
 
 #[test]
-fn hashicorps_causes_are_told_with_what_they_led_to() {
+fn hashicorps_causes_are_reported_with_what_they_led_to() {
     let log = r#"
 2026-03-02T10:00:00.000Z [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr=b:1 last-leader-id=birch
 2026-03-02T10:00:00.000Z [INFO]  raft: entering candidate state: node="Node at a:1 [Candidate]" term=4
@@ -72,7 +72,7 @@ fn hashicorps_causes_are_told_with_what_they_led_to() {
 2026-03-02T10:00:11.000Z [WARN]  raft: rejecting vote request since we have a leader: from=c:1 leader=b:1
 "#;
     assert_eq!(
-        told(&account(&pasted(log.trim_start()))),
+        key_event_lines(&import_cluster(&pasted(log.trim_start()))),
         [
             "2 0s a:1 starts an election for term 4, because it has heard nothing from its leader birch in time",
             "3 2s a:1 becomes the leader of term 4",
@@ -87,7 +87,7 @@ fn hashicorps_causes_are_told_with_what_they_led_to() {
 }
 
 #[test]
-fn etcds_causes_are_told_with_what_they_led_to() {
+fn etcds_causes_are_reported_with_what_they_led_to() {
     let log = "\
 Mar  2 10:00:00 h etcd[8]: a1 became leader at term 4
 Mar  2 10:00:01 h etcd[8]: a1 [logterm: 4, index: 9, vote: a1] ignored MsgVote from b2 [logterm: 4, index: 9] at term 4: lease is not expired (remaining ticks: 3)
@@ -96,7 +96,7 @@ Mar  2 10:00:02 h etcd[8]: a1 became follower at term 5
 Mar  2 10:00:05 h etcd[8]: a1 became pre-candidate at term 5
 ";
     assert_eq!(
-        told(&account(&pasted(log))),
+        key_event_lines(&import_cluster(&pasted(log))),
         [
             "1 0s a1 becomes the leader of term 4",
             "2 1s a1, in term 4, refuses to vote for b2, because it has recently heard from a leader (the lease has not expired)",
@@ -120,7 +120,7 @@ fn rafts_sentences_are_recognised_after_anything() {
         "[INFO]\u{a0} raft:\u{a0}entering candidate state: node=\"Node\u{a0}at a:1 [Candidate]\" term=4\n[INFO] raft: election won: term=4 tally=2\n",
         "RAFT [AAAAaaaa - _meta_] Sending out voteRequest {term:4 lastTerm:1 lastIndex:2}\nRAFT [AAAAaaaa - _meta_] Switching to leader\n",
     ] {
-        let account = account(&pasted(log));
+        let account = import_cluster(&pasted(log));
         assert_eq!(
             (Vec::from_iter(account.leaders().into_keys()), account.servers.len()),
             (vec![4], 1),

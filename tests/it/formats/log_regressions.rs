@@ -1,6 +1,6 @@
 //! Regression tests for misread logs, and tests of real logs at their default log levels.
 
-use super::real_systems::{account, damage, files, opened, sentences, unpacked, violated};
+use super::real_systems::{damage, files, import_cluster, opened, sentences, unpacked, violated};
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::import::cluster_log::{ClusterLog, LogFactKind};
 use wavetank::import::{final_states, notes, nothing_read};
@@ -14,7 +14,7 @@ type ExpectedLeaders<'a> = &'a [(u64, &'a str)];
 
 /// Imports the files with the suffix `end` from a subfolder of `made`.
 fn made(name: &str, end: &str) -> ClusterLog {
-    account(&files(&format!("made/{name}"), &[end]))
+    import_cluster(&files(&format!("made/{name}"), &[end]))
 }
 
 fn leaders(account: &ClusterLog) -> BTreeMap<u64, &str> {
@@ -200,7 +200,7 @@ fn real_logs_have_the_leaders_that_their_clusters_reported() {
         ("etcd-3.4.16/default", &[".wal", ".log.gz"]),
     ];
     for (name, ends) in table {
-        let account = account(&files(name, ends));
+        let account = import_cluster(&files(name, ends));
         assert_healthy(&account, &format!("{name} {ends:?}"));
         let leaders = account.leaders();
         for (term, [server, id, address]) in status(name) {
@@ -247,7 +247,7 @@ fn a_server_whose_data_was_deleted_comes_back_empty() {
         ["a1 became follower at term 4", start].map(etcd).concat(),
         [stands, empty, follows].map(vault).concat(),
     ] {
-        let told = sentences(&account(&vec![("a1.log".into(), log.into())]));
+        let told = sentences(&import_cluster(&vec![("a1.log".into(), log.into())]));
         assert_eq!(told.last().unwrap(), "a1 comes back empty: its data was deleted", "{told:?}");
     }
 }
@@ -257,16 +257,17 @@ fn rotated_files_joined_newest_first_and_overlapping_excerpts_are_one_log() {
     let (_, log) = unpacked(files("etcd-3.5.1/rejoined", &[".log.gz"])).remove(2);
     let lines: Vec<&[u8]> = log.split_inclusive(|byte| *byte == b'\n').collect();
     let part = |from: usize, to: usize| lines[lines.len() * from / 4..lines.len() * to / 4].concat();
-    let whole = account(&vec![("all".into(), log.clone())]);
+    let whole = import_cluster(&vec![("all".into(), log.clone())]);
     for parts in [vec![[part(2, 4), part(0, 2)].concat()], vec![part(0, 3), part(0, 4), part(1, 4)]] {
-        let joined = account(&parts.into_iter().enumerate().map(|(n, part)| (n.to_string(), part)).collect());
+        let joined =
+            import_cluster(&parts.into_iter().enumerate().map(|(n, part)| (n.to_string(), part)).collect());
         assert_healthy(&joined, "joined");
         assert_eq!((leaders(&joined), final_states(&joined)), (leaders(&whole), final_states(&whole)));
     }
 }
 
 #[test]
-fn each_execution_of_a_shiviz_log_is_an_account() {
+fn each_execution_of_a_shiviz_log_is_a_cluster_log() {
     let execution = "a {\"a\":1}\nsends\nb {\"a\":1,\"b\":1}\nreceives\n";
     let accounts = opened(&vec![("log".into(), execution.repeat(2).into())], 1 << 16).unwrap();
     assert_eq!(Vec::from_iter(accounts.iter().map(|account| account.facts.len())), [2, 2]);

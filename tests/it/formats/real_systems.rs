@@ -42,7 +42,7 @@ pub(super) fn opened(files: &NamedFiles, piece: usize) -> Result<Vec<ClusterLog>
 }
 
 /// Imports files that describe exactly one cluster.
-pub(super) fn account(files: &NamedFiles) -> ClusterLog {
+pub(super) fn import_cluster(files: &NamedFiles) -> ClusterLog {
     let mut accounts = opened(files, 1 << 16).unwrap();
     assert_eq!(accounts.len(), 1);
     accounts.remove(0)
@@ -115,7 +115,7 @@ fn healthy_clusters_raise_no_alarm_in_any_order_of_their_files_and_alone() {
 }
 
 #[test]
-fn pieces_of_any_length_make_the_same_account() {
+fn pieces_of_any_length_make_the_same_cluster_log() {
     for (name, ends) in MOMENTS {
         let files = files(name, ends);
         let json = |piece| serde_json::to_string(&opened(&files, piece).unwrap()).unwrap();
@@ -164,10 +164,10 @@ fn parse_ovsdb_status(account: &ClusterLog, name: &str, text: &str) -> ImportedS
 }
 
 #[test]
-fn ovsdb_files_say_what_cluster_status_said() {
+fn ovsdb_files_agree_with_cluster_status() {
     for moment in ["healthy", "rejoined", "replaced"] {
         let name = format!("ovsdb/{moment}");
-        let account = account(&files(&name, &[".db"]));
+        let account = import_cluster(&files(&name, &[".db"]));
         for (file, text) in files(&name, &[".status"]) {
             let said = parse_ovsdb_status(
                 &account,
@@ -180,11 +180,11 @@ fn ovsdb_files_say_what_cluster_status_said() {
 }
 
 #[test]
-fn etcd_logs_say_what_endpoint_status_said() {
+fn etcd_logs_agree_with_endpoint_status() {
     for name in ["etcd-3.5.1/rejoined", "etcd-3.5.1/replaced", "etcd-3.4.23/rejoined", "etcd-3.4.23/replaced"]
     {
         for ends in [&[".wal", ".log.gz"][..], &[".wal"]] {
-            let account = account(&files(name, ends));
+            let account = import_cluster(&files(name, ends));
             for (file, text) in files(name, &[".status"]) {
                 let status: Value = serde_json::from_slice(&text).unwrap();
                 let status = &status[0]["Status"];
@@ -210,7 +210,7 @@ fn etcd_logs_say_what_endpoint_status_said() {
 /// etcd's own logs of this run name a leader for each of the terms 2 to 9.
 #[test]
 fn votes_in_write_ahead_logs_are_counted_against_the_configuration_of_their_time() {
-    let account = account(&files("etcd-3.5.1/members", &[".wal"]));
+    let account = import_cluster(&files("etcd-3.5.1/members", &[".wal"]));
     let told: String = key_events(&account).iter().map(|line| line.sentence.to_string()).collect();
     let led: Vec<u64> = (1..=12).filter(|term| told.contains(&format!("leads term {term}:"))).collect();
     assert_eq!(led, Vec::from_iter(2..=9));
@@ -226,12 +226,12 @@ fn a_nats_server_that_joins_after_the_election_is_in_the_leaders_term() {
         "AppendEntry did not match [7:8] with [0:0]",
     ] {
         let log = ["Switching to follower", said, "Switching to follower"].map(line).concat();
-        assert_eq!(final_states(&account(&vec![("n4.log".into(), log.into())]))[0].term, 7, "{said}");
+        assert_eq!(final_states(&import_cluster(&vec![("n4.log".into(), log.into())]))[0].term, 7, "{said}");
     }
 }
 
 #[test]
-fn nats_logs_say_what_raftz_said() {
+fn nats_logs_agree_with_raftz() {
     for name in ["nats-2.15.1/healthy", "nats-2.15.1/rejoined"] {
         let accounts = opened(&files(name, &[".log.gz"]), 1 << 16).unwrap();
         let account = accounts.iter().find(|account| account.cluster.as_deref() == Some("_meta_")).unwrap();
@@ -255,8 +255,8 @@ fn nats_logs_say_what_raftz_said() {
 
 /// `/raftz` supplies the log lengths that NATS's server logs lack.
 #[test]
-fn what_raftz_said_is_read_too() {
-    let account = account(&files("nats-2.15.1/rejoined", &[".status"]));
+fn raftz_output_is_read_too() {
+    let account = import_cluster(&files("nats-2.15.1/rejoined", &[".status"]));
     assert_eq!(account.cluster.as_deref(), Some("_meta_"));
     let read = |standing: ImportedServerState| {
         let name = |server: u32| account.name(server).to_string();
@@ -270,9 +270,9 @@ fn what_raftz_said_is_read_too() {
 }
 
 #[test]
-fn journals_of_pysyncobj_say_what_its_status_said() {
+fn journals_of_pysyncobj_agree_with_its_status() {
     let mut files = files("pysyncobj-0.3.17", &[".journal", ".meta"]);
-    let read = account(&files);
+    let read = import_cluster(&files);
     for (file, text) in self::files("pysyncobj-0.3.17", &[".status"]) {
         let status: Value = serde_json::from_slice(&text).unwrap();
         let journal = file.replace("status", "journal");
@@ -286,14 +286,14 @@ fn journals_of_pysyncobj_say_what_its_status_said() {
     let n2 = files.iter_mut().find(|(name, _)| name == "n2.journal").unwrap();
     assert_eq!(n2.1[120..140], [17, 0, 0, 0, 4, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0][..]);
     n2.1[132] = 1;
-    let violated = violated(&account(&files));
+    let violated = violated(&import_cluster(&files));
     assert!(violated.contains_key("State Machine Safety"), "{violated:?}");
     assert!(violated["Log Matching"].contains("Entry 5"), "{violated:?}");
 }
 
 #[test]
-fn logs_of_hashicorps_raft_say_what_its_stats_said() {
-    let account = account(&files("hashicorp-1.1.2", &[".log"]));
+fn logs_of_hashicorps_raft_agree_with_its_stats() {
+    let account = import_cluster(&files("hashicorp-1.1.2", &[".log"]));
     for (file, text) in files("hashicorp-1.1.2", &[".status"]) {
         let status: Value = serde_json::from_slice(&text).unwrap();
         let server = |field: &str| {
@@ -316,14 +316,14 @@ fn faults_in_ovsdb_files_are_found_and_named() {
     for (fault, property, sentence) in table {
         let mut files = files("ovsdb/replaced", &[".db"]);
         files[1].1 = fs::read(folder(&format!("ovsdb/seeded/{fault}.db"))).unwrap();
-        let violated = violated(&account(&files));
+        let violated = violated(&import_cluster(&files));
         assert_eq!(violated.get(property).map(String::as_str), Some(sentence), "{violated:?}");
     }
     // A changed character with a stale checksum is reported as damage, and the rest is still read.
     let mut files = files("ovsdb/replaced", &[".db"]);
     let at = files[0].1.windows(5).position(|word| word == b"\"one\"").unwrap();
     files[0].1[at + 1] = b'x';
-    let account = account(&files);
+    let account = import_cluster(&files);
     assert_eq!(damage(&account).len(), 1, "{:?}", damage(&account));
     assert_eq!(final_states(&account)[0].last, Some(10));
 }
@@ -392,7 +392,7 @@ fn faults_in_etcds_write_ahead_log_are_found_and_named() {
     let with = |change: &dyn Fn(&mut WalRecords)| {
         let mut files = files.clone();
         files[2].1 = changed_wal(&files[2].1, change);
-        account(&files)
+        import_cluster(&files)
     };
     assert_eq!((violated(&with(&|_| {})), damage(&with(&|_| {}))), Default::default());
 
@@ -426,7 +426,7 @@ fn faults_in_etcds_write_ahead_log_are_found_and_named() {
 #[test]
 fn counterexamples_of_specifications_show_what_their_model_checkers_found() {
     for file in ["two-leaders.tlc", "two-leaders.tlc.json", "two-leaders.itf.json"] {
-        let account = account(&files("tla", &[file]));
+        let account = import_cluster(&files("tla", &[file]));
         let violated = violated(&account);
         assert!(
             violated.get("Election Safety").is_some_and(|why| why.starts_with("Term 2 has two leaders")),
@@ -444,9 +444,9 @@ fn counterexamples_of_specifications_show_what_their_model_checkers_found() {
 #[test]
 fn a_clock_that_is_an_hour_behind_is_corrected_and_named() {
     let mut files = unpacked(files("etcd-3.5.1/rejoined", &[".log.gz"]));
-    assert_eq!(account(&files).clocks, []);
+    assert_eq!(import_cluster(&files).clocks, []);
     files[0].1 = String::from_utf8_lossy(&files[0].1).replace("T18:", "T17:").into_bytes();
-    let skewed = account(&files);
+    let skewed = import_cluster(&files);
     let [shift] = skewed.clocks[..] else { panic!("{:?}", skewed.clocks) };
     // The files show the skew only up to the delay of a message.
     assert!((3_599_900_000..=3_600_000_000).contains(&shift.by_us), "{shift:?}");
@@ -594,7 +594,7 @@ pub(super) fn sentences(account: &ClusterLog) -> Vec<String> {
 #[test]
 fn an_etcd_leader_that_was_removed_leads_no_longer() {
     for (name, end) in [("etcd-3.5.1/removed", ".log.gz"), ("etcd-3.5.1/members", ".wal")] {
-        let account = account(&files(name, &[end]));
+        let account = import_cluster(&files(name, &[end]));
         let left = account.facts.iter().find(|fact| fact.what == LogFactKind::Left).expect(name).server;
         let standing = &final_states(&account)[left as usize];
         assert_eq!(account.leaders()[&standing.term].server, left, "{name}");
@@ -605,7 +605,7 @@ fn an_etcd_leader_that_was_removed_leads_no_longer() {
 #[test]
 fn every_pre_vote_that_etcd_grants_is_read() {
     let files = unpacked(files("etcd-3.5.1/removed", &[".log.gz"]));
-    let account = account(&files);
+    let account = import_cluster(&files);
     let granted =
         account.facts.iter().filter(|fact| matches!(fact.what, LogFactKind::PreVote { granted: true, .. }));
     assert_eq!(granted.count(), String::from_utf8_lossy(&files[0].1).matches("cast MsgPreVote").count());
@@ -614,6 +614,6 @@ fn every_pre_vote_that_etcd_grants_is_read() {
 
 #[test]
 fn an_etcd_leader_that_was_killed_restarts_without_stepping_down() {
-    let told = sentences(&account(&files("etcd-3.5.1/rejoined", &[".log.gz"]))).join("\n");
+    let told = sentences(&import_cluster(&files("etcd-3.5.1/rejoined", &[".log.gz"]))).join("\n");
     assert!(told.contains("restarts") && !told.contains("steps down"), "{told}");
 }

@@ -7,7 +7,7 @@ use wavetank::learn::progress::{LessonProgress, RecordedAnswer};
 const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
 const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
 
-fn flaws(text: &str) -> String {
+fn lesson_errors(text: &str) -> String {
     let flaws =
         parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
     flaws.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
@@ -20,7 +20,7 @@ fn assignment(text: &str) -> AssignmentGrader {
 
 #[test]
 fn the_simulator_decides_several_answers_a_number_and_whether_a_state_can_occur() {
-    assert_eq!(flaws(EXAM), "");
+    assert_eq!(lesson_errors(EXAM), "");
     let exam = assignment(EXAM);
     assert_eq!(exam.questions, [(0, 0b101), (1, 2), (2, 0)]);
     let answers =
@@ -46,7 +46,7 @@ fn a_question_that_cannot_work_is_refused_with_the_cause() {
         ("S1 3 / S2 334 / S3 335", "servers 3", "need a state in a “start” block"),
     ] {
         assert!(EXAM.contains(from), "{from}");
-        let said = flaws(&EXAM.replace(from, to));
+        let said = lesson_errors(&EXAM.replace(from, to));
         assert!(said.contains(expected), "{to}: {said}");
     }
 }
@@ -71,7 +71,7 @@ fn the_students_copy_has_no_key_and_keeps_the_version() {
         }
         let (lesson, presentation) = parse_presented(&copy).unwrap();
         assert_eq!(
-            (flaws(&copy).as_str(), &presentation.version),
+            (lesson_errors(&copy).as_str(), &presentation.version),
             ("", &parse_presented(text).unwrap().1.students_version)
         );
         assert!(lesson.steps.iter().any(|step| !step.goals.is_empty()));
@@ -99,7 +99,7 @@ fn nothing_in_the_copy_depends_on_the_key_or_on_what_explains_it() {
 #[test]
 fn a_step_that_builds_on_a_solution_cannot_be_handed_out_without_it() {
     let text = WEEK_5.replace("- [x] Two", "- Two :: leaders = 1");
-    assert_eq!(flaws(&text), "");
+    assert_eq!(lesson_errors(&text), "");
     assert!(without_solutions(&text).unwrap_err()[0].to_string().contains("Give it a “start” block"));
 }
 

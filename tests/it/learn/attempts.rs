@@ -119,7 +119,7 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
 }
 
 #[test]
-fn an_attempt_without_a_move_left_is_told_so() {
+fn an_attempt_without_a_move_left_is_reported() {
     let text = "# A\nformat: 2\nminutes: 1\n\nGo.\n\n```start\nservers 2\nmanual\ntimeout S1\n```\ntools: deliver, drop\n\
                 goal: S1 leads :: leaders = 1\n```solution\nexchange S1 S2\n```\n```wrong\ndrop S1 S2\n```\n";
     let (lesson, presentation) = parse_presented(text).unwrap();
@@ -132,7 +132,7 @@ fn an_attempt_without_a_move_left_is_told_so() {
 }
 
 #[test]
-fn an_attempt_that_waits_in_vain_is_told_so() {
+fn an_attempt_that_waits_in_vain_is_reported() {
     let (lesson, presentation) = parse_presented(&text("en", "twice")).unwrap();
     let (mut run, shown) = (lesson.opening(0).unwrap(), &presentation.steps[0]);
     let mut attempt = TaskAttempt::new(&run, &lesson.steps[0], shown);

@@ -55,7 +55,7 @@ fn whatever_was_played_comes_back_as_the_commands_of_a_lesson() {
 }
 
 #[test]
-fn goals_are_proposed_from_what_has_changed_the_most_telling_first() {
+fn goals_are_proposed_from_what_has_changed_the_most_informative_first() {
     let told = |before: &Run, lines: &[&str]| -> Vec<String> {
         proposals(before, &played(before, lines)).iter().map(|it| it.goal.to_string()).collect()
     };
@@ -186,7 +186,7 @@ fn a_lesson_that_would_keep_the_page_from_answering_is_refused() {
 }
 
 #[test]
-fn whatever_stands_in_a_lesson_opens_or_is_refused_with_a_sentence() {
+fn whatever_is_in_a_lesson_opens_or_is_refused_with_a_sentence() {
     let text = draft().to_markdown().unwrap();
     let lines: Vec<&str> = text.lines().collect();
     let odd = [

@@ -178,7 +178,7 @@ fn what_nobody_answers_is_unknown_and_what_nobody_takes_has_failed() {
 }
 
 #[test]
-fn after_a_reset_the_answers_of_the_new_run_are_told() {
+fn after_a_reset_the_answers_of_the_new_run_are_reported() {
     let mut run = cluster();
     let mut shell = ConsoleShell::new();
     for line in ["put a 1", "put a 2", "put a 3"] {
@@ -320,7 +320,7 @@ fn a_server_becomes_leader_candidate_or_follower_by_legal_means() {
 }
 
 #[test]
-fn who_cannot_lead_is_told_why_with_names() {
+fn who_cannot_lead_gets_the_reason_with_names() {
     let mut run = in_state("S1:F2 1122 / S2:F2 1122 / S3:F2 11");
     let events = run.world().events();
     let why = answer(&mut run, "state S3 leader").unwrap_err();
@@ -434,7 +434,7 @@ fn quotes_keep_text_together_and_text_stays_text() {
 }
 
 #[test]
-fn the_box_and_the_console_speak_one_language_for_clients() {
+fn the_box_and_the_console_share_one_syntax_for_clients() {
     let own = |text: &str| text.to_string();
     let put = |key: &str, value: &str| Op::Put { key: own(key), value: own(value) };
     let table = [

@@ -82,7 +82,7 @@ fn fewest(lesson: &Lesson) -> Option<u32> {
 }
 
 #[test]
-fn every_experiment_can_be_solved_and_has_its_par() {
+fn every_experiment_can_be_solved_and_has_its_fewest_moves() {
     let path = path("static/lessons/experiments.json");
     let experiments: Vec<LabExperimentCase> =
         broken_rules::TABLE.iter().filter_map(LabExperimentCase::of).collect();

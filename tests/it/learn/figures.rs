@@ -107,7 +107,7 @@ fn figure_7() -> RunDocument {
     take(&mut run, 1, "8.1");
     bring(&mut run, 1, &[2, 3, 4, 5, 6, 7], "11144556668");
     part(&run, "figure-7-repaired", &mut captions);
-    told("figure-7", &run, captions)
+    captioned_document("figure-7", &run, captions)
 }
 
 /// Figure 8: (a) to (d) in one branch, and (e) in another that leaves it after (c). All rules are on: everything in it is Raft.
@@ -205,7 +205,7 @@ fn figure_8() -> RunDocument {
 }
 
 /// Returns a document with one branch and these captions.
-fn told(name: &str, run: &Run, captions: Vec<Caption>) -> RunDocument {
+fn captioned_document(name: &str, run: &Run, captions: Vec<Caption>) -> RunDocument {
     assert_eq!((run.violations(), run.world().rules()), (&[][..], Rules::ALL_ON));
     let mut document = RunDocument::of(run.recording());
     document.name = name.into();
@@ -240,7 +240,7 @@ fn split_vote() -> RunDocument {
     elect_by(&mut run, 1, &[3, 4]);
     drop_all(&mut run, |_| true);
     part(&run, "split-vote-e", &mut captions);
-    told("split-vote", &run, captions)
+    captioned_document("split-vote", &run, captions)
 }
 
 /// Two servers lead at once, each in a term of its own, and only one of them can commit (§5.1).
@@ -272,7 +272,7 @@ fn two_leaders() -> RunDocument {
     assert!(!leads(&run, 1) && leads(&run, 3));
     drop_all(&mut run, |_| true);
     part(&run, "two-leaders-d", &mut captions);
-    told("two-leaders", &run, captions)
+    captioned_document("two-leaders", &run, captions)
 }
 
 /// An example that is written as a lesson in `tests/told`. Each step is a part, and its goals check what the caption says.
@@ -286,7 +286,7 @@ fn from_lesson(path: &Path) -> RunDocument {
         step.solutions[0].perform(&mut run).unwrap();
         part(&run, &format!("{name}-{letter}"), &mut captions);
     }
-    told(name, &run, captions)
+    captioned_document(name, &run, captions)
 }
 
 fn three(options: SimOptions) -> Setup {
@@ -305,7 +305,7 @@ fn bootstrap() -> RunDocument {
     bring(&mut run, 1, &[2, 3], "1112");
     assert_eq!((commit(&run, 1), run.checker().leader_of(Term(1))), (Index(4), None));
     part(&run, "bootstrap-b", &mut captions);
-    told("bootstrap", &run, captions)
+    captioned_document("bootstrap", &run, captions)
 }
 
 /// As in NATS, a new cluster needs every vote.
@@ -321,7 +321,7 @@ fn unanimous_start() -> RunDocument {
     restart(&mut run, 3);
     elect_by(&mut run, 1, &[2, 3]);
     part(&run, "unanimous-start-b", &mut captions);
-    told("unanimous-start", &run, captions)
+    captioned_document("unanimous-start", &run, captions)
 }
 
 /// As in PySyncObj, a candidate that is refused learns nothing.
@@ -336,7 +336,7 @@ fn silent_refusal() -> RunDocument {
         }
         part(&run, name, &mut captions);
     }
-    told("silent-refusal", &run, captions)
+    captioned_document("silent-refusal", &run, captions)
 }
 
 /// As in OVSDB, a leader without a majority becomes a candidate.
@@ -354,7 +354,7 @@ fn stand_after_loss() -> RunDocument {
     common::act(&mut run, Action::Heal);
     common::until(&mut run, 200, "the new leader is deposed", |run| common::leader(run).is_none());
     part(&run, "stand-after-loss-b", &mut captions);
-    told("stand-after-loss", &run, captions)
+    captioned_document("stand-after-loss", &run, captions)
 }
 
 /// As in Canonical's libraft, a new leader appends nothing.
@@ -369,7 +369,7 @@ fn no_noop() -> RunDocument {
     bring(&mut run, 1, &[2, 3], "12");
     assert_eq!(commit(&run, 1), Index(2));
     part(&run, "no-noop-b", &mut captions);
-    told("no-noop", &run, captions)
+    captioned_document("no-noop", &run, captions)
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn file(head: &str, step: &str) -> String {
     format!("# A\n{head}minutes: 1\n\n{START}{step}")
 }
 
-fn flaws(text: &str) -> String {
+fn lesson_errors(text: &str) -> String {
     let flaws =
         parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
     flaws.iter().map(ToString::to_string).collect()
@@ -18,9 +18,9 @@ fn flaws(text: &str) -> String {
 
 #[test]
 fn goals_hold_at_once_only_in_format_2_and_unless_they_are_kept() {
-    assert_eq!(flaws(&file("", TWO_GOALS)), "");
-    assert!(flaws(&file("format: 2\n", TWO_GOALS)).contains("never hold at once"));
-    assert_eq!(flaws(&file("format: 2\n", &TWO_GOALS.replacen("goal:", "kept:", 1))), "");
+    assert_eq!(lesson_errors(&file("", TWO_GOALS)), "");
+    assert!(lesson_errors(&file("format: 2\n", TWO_GOALS)).contains("never hold at once"));
+    assert_eq!(lesson_errors(&file("format: 2\n", &TWO_GOALS.replacen("goal:", "kept:", 1))), "");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_mistake_is_named_with_what_to_write() {
         ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offers none of the tools"),
     ];
     for (head, step, wanted) in table {
-        let said = flaws(&file(head, step));
+        let said = lesson_errors(&file(head, step));
         assert!(said.contains(wanted), "{head}{step}: {said}");
     }
 }

@@ -164,7 +164,7 @@ fn a_file_says_whether_it_was_edited() {
 }
 
 #[test]
-fn a_question_tells_the_strong_from_the_weak() {
+fn a_question_distinguishes_the_strong_from_the_weak() {
     let assignment = assignment();
     let first = assignment.questions[0].0;
     // Half of the class is always right and half is always wrong; the first question can be the other way round.

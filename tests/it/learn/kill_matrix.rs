@@ -71,7 +71,7 @@ const PURPOSE: [(Property, &str); 7] = [
 ];
 
 #[test]
-fn the_table_names_the_promise_that_a_rule_is_made_for() {
+fn the_table_names_the_property_that_a_rule_is_made_for() {
     for (property, names) in PURPOSE {
         for name in names.split_whitespace() {
             let row = TABLE.iter().find(|row| row.name() == name).expect("it has a row");

@@ -112,7 +112,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// What is wrong with a lesson, a line each.
-fn flaws(lesson: &Lesson) -> Vec<String> {
+fn lesson_errors(lesson: &Lesson) -> Vec<String> {
     judge(lesson).iter().map(ToString::to_string).collect()
 }
 
@@ -212,7 +212,7 @@ fn a_translation_changes_the_words_and_nothing_else() {
 fn the_example_of_the_documentation_is_a_good_lesson() {
     let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/lessons.md")).unwrap();
     let example = text.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next()).unwrap();
-    assert_eq!(flaws(&parse(example).unwrap()), [""; 0]);
+    assert_eq!(lesson_errors(&parse(example).unwrap()), [""; 0]);
 }
 
 #[test]
@@ -252,7 +252,7 @@ fn every_question_has_one_right_answer_and_it_is_the_one_that_counting_votes_giv
         let Some(GeneratedQuiz { lesson, evidence }) = question(seed, seed as u32 % (LEVEL_MAX + 1)) else {
             continue;
         };
-        assert_eq!(flaws(&lesson), [""; 0], "{seed}");
+        assert_eq!(lesson_errors(&lesson), [""; 0], "{seed}");
         asked += 1;
         let step = &lesson.steps[0];
         let (Some(StartBlock { start: StartState::State(state), .. }), Some(asks)) =
@@ -310,7 +310,7 @@ fn a_reason_must_point_at_a_rule_that_is_applied() {
             "# Vote\nminutes: 1\n\nS1 asks.\n\n```start\nservers 3\nmanual\n```\nask: Does S2 vote?\n- [x] Yes\n- [ ] No\n\
              ```then\ntimeout S1\ndeliver S1 S2\n```\nbecause: See [the rule]({rule}).\n"
         );
-        flaws(&parse(&text).unwrap()).concat()
+        lesson_errors(&parse(&text).unwrap()).concat()
     };
     assert_eq!(with("oneVotePerTerm"), "");
     assert!(with("deleteConflicts").contains("no server applies it"));
@@ -337,7 +337,7 @@ mod slow {
     use super::*;
 
     #[test]
-    fn every_challenge_has_the_par_that_a_search_finds() {
+    fn every_challenge_has_the_fewest_moves_that_a_search_finds() {
         let cheap = |name: &str| !["deadlock", "figure-7"].contains(&name);
         for name in names() {
             let lesson = lesson("en", name);

@@ -101,7 +101,7 @@ fn contrast(a: LinearRgb, b: LinearRgb) -> f64 {
 }
 
 #[test]
-fn twelve_terms_stay_apart_for_all_eyes() {
+fn twelve_terms_stay_apart_with_colour_blindness() {
     let style = style();
     let terms: Vec<LinearRgb> = (0..=12).map(|term| colour(&style, &format!("--t{term}:"))).collect();
     for (eyes, sees) in &VISION_MATRICES {

@@ -35,7 +35,7 @@ fn d9_6_who_hears_nothing_asks_whether_it_would_be_elected_and_changes_nothing()
 }
 
 #[test]
-fn d9_6_it_stands_when_a_majority_would_vote_for_it() {
+fn d9_6_it_starts_an_election_when_a_majority_would_vote_for_it() {
     // servers | replies of S2, S3, … (+ yes, - no, . none) | becomes a candidate?
     for row in rows(
         "3|+.|yes\n3|-+|yes\n3|--|no\n3|..|no\n5|+...|no\n5|++..|yes\n5|--++|yes\n4|+..|no\n4|++-|yes\n2|+|yes",
@@ -247,7 +247,7 @@ fn d9_6_a_lone_server_asks_nobody() {
 }
 
 #[test]
-fn d9_6_whom_the_leader_asks_to_stand_does_not_ask_beforehand() {
+fn d9_6_whom_the_leader_asks_to_start_an_election_does_not_ask_beforehand() {
     let mut bench = asker();
     bench.receive(3, 2, append((2, 2), "", 0));
     let told = bench.receive(3, 2, MessageBody::TimeoutNow);
@@ -340,7 +340,7 @@ fn d6_2_both_majorities_of_a_joint_configuration_have_to_answer_and_learners_do_
 }
 
 #[test]
-fn d6_2_a_leader_that_steps_down_tells_those_whose_reads_wait() {
+fn d6_2_a_leader_that_steps_down_notifies_those_whose_reads_wait() {
     let mut bench = checked(3);
     bench.read(1, ReadMode::ReadIndex);
     assert!(has(&bench.fire(Timer::Quorum), "read 1: ask someone else"));
@@ -398,7 +398,7 @@ fn d4_2_3_a_leader_hears_itself() {
 }
 
 #[test]
-fn d4_2_3_an_election_that_the_leader_asked_for_is_heeded() {
+fn d4_2_3_an_election_that_the_leader_asked_for_is_not_ignored() {
     let mut bench = sticky();
     bench.receive(2, 3, transfer_request(2, 2));
     assert_eq!(bench.state(), "F3 v2 12 c0");

@@ -251,7 +251,7 @@ fn a_candidate_counts_its_own_vote_only_once_it_is_on_disk() {
 }
 
 #[test]
-fn a_vote_counts_once_a_refusal_never_and_a_voters_word_stands() {
+fn a_vote_counts_once_a_refusal_never_and_a_granted_vote_stays() {
     let mut bench = NodeHarness::candidate(5, 1, "");
     for _ in 0..5 {
         bench.receive(2, 1, vote(1, true));
@@ -446,7 +446,7 @@ fn commit_index_is_the_smaller_of_leader_commit_and_the_last_new_entry_and_never
 }
 
 #[test]
-fn a_success_promises_what_is_on_disk_a_heartbeats_too() {
+fn a_success_acknowledges_what_is_on_disk_a_heartbeats_too() {
     let mut bench = NodeHarness::new(3, 4, 0, "12");
     assert_eq!(
         bench.receive(2, 4, append((2, 2), "44", 0)),
@@ -462,7 +462,7 @@ fn a_success_promises_what_is_on_disk_a_heartbeats_too() {
 }
 
 #[test]
-fn a_truncation_is_on_disk_before_it_is_promised() {
+fn a_truncation_is_on_disk_before_it_is_acknowledged() {
     let mut bench = NodeHarness::new(3, 4, 0, "1222");
     assert_eq!(
         bench.receive(2, 4, append((1, 1), "4", 0)),
@@ -551,7 +551,7 @@ fn a_leader_may_begin_its_term_with_an_entry_that_does_nothing() {
 }
 
 #[test]
-fn a_command_is_appended_first_and_nobody_is_told_that_it_is_done_before_it_is_applied() {
+fn a_command_is_appended_first_and_not_acknowledged_before_it_is_applied() {
     let mut bench = NodeHarness::leader(3, 4, "12");
     let told = bench.propose();
     assert_eq!(told[0], "accepted 3 t4");
@@ -719,7 +719,7 @@ fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
 }
 
 #[test]
-fn a_leader_never_changes_what_stands_in_its_log() {
+fn a_leader_never_changes_what_is_in_its_log() {
     let mut bench = NodeHarness::leader(3, 4, "123");
     let told = bench.receive(2, 4, append((1, 1), "4", 3));
     assert_eq!((told, bench.state().as_str()), (vec![], "L4 v1 123 c0"));

@@ -34,7 +34,7 @@ fn asks(read: u64) -> MessageBody {
     MessageBody::ReadIndex { read: ReadId(read) }
 }
 
-fn told(asked: u64, read: u64, index: Option<u64>) -> MessageBody {
+fn read_index_reply(asked: u64, read: u64, index: Option<u64>) -> MessageBody {
     MessageBody::ReadIndexReply { asked: Term(asked), read: ReadId(read), index: index.map(Index) }
 }
 
@@ -44,7 +44,7 @@ fn told(asked: u64, read: u64, index: Option<u64>) -> MessageBody {
 fn a_follower_asks_its_leader_and_answers_when_it_has_applied_that_far() {
     let mut bench = follower();
     assert_eq!(bench.read(7, ReadMode::Follower), ["to S2 t2: index for 7?"]);
-    assert_eq!(bench.receive(2, 2, told(2, 7, Some(2))), [""; 0], "entry 2 is not applied yet");
+    assert_eq!(bench.receive(2, 2, read_index_reply(2, 7, Some(2))), [""; 0], "entry 2 is not applied yet");
     let effects = bench.receive(2, 2, append((2, 2), "", 2));
     assert!(has(&effects, "apply to 2") && has(&effects, "read 7 is ready"), "{effects:?}");
 }
@@ -53,8 +53,12 @@ fn a_follower_asks_its_leader_and_answers_when_it_has_applied_that_far() {
 fn a_follower_that_is_far_enough_answers_at_once() {
     let mut bench = follower();
     bench.read(7, ReadMode::Follower);
-    assert_eq!(bench.receive(2, 2, told(2, 7, Some(1))), ["read 7 is ready"]);
-    assert_eq!(bench.receive(2, 2, told(2, 7, Some(1))), [""; 0], "a copy of the answer changes nothing");
+    assert_eq!(bench.receive(2, 2, read_index_reply(2, 7, Some(1))), ["read 7 is ready"]);
+    assert_eq!(
+        bench.receive(2, 2, read_index_reply(2, 7, Some(1))),
+        [""; 0],
+        "a copy of the answer changes nothing"
+    );
 }
 
 #[test]
@@ -76,7 +80,7 @@ fn other_reads_are_still_the_leaders() {
 fn a_refusal_turns_the_client_away() {
     let mut bench = follower();
     bench.read(7, ReadMode::Follower);
-    assert_eq!(bench.receive(2, 2, told(2, 7, None)), ["read 7: ask S2"]);
+    assert_eq!(bench.receive(2, 2, read_index_reply(2, 7, None)), ["read 7: ask S2"]);
 }
 
 #[test]
@@ -94,7 +98,7 @@ fn a_read_whose_leader_is_followed_no_more_is_given_up() {
 fn an_index_that_has_come_holds_under_the_next_leader_as_well() {
     let mut bench = follower();
     bench.read(7, ReadMode::Follower);
-    bench.receive(2, 2, told(2, 7, Some(2)));
+    bench.receive(2, 2, read_index_reply(2, 7, Some(2)));
     let effects = bench.receive(3, 3, append((2, 2), "3", 3));
     assert!(has(&effects, "read 7 is ready"), "what it covers is committed: {effects:?}");
 }
@@ -105,8 +109,8 @@ fn an_answer_to_a_request_of_an_older_term_is_not_taken() {
     bench.read(7, ReadMode::Follower);
     bench.receive(3, 3, append((2, 2), "", 1));
     bench.read(7, ReadMode::Follower);
-    assert_eq!(bench.receive(2, 3, told(2, 7, Some(1))), [""; 0]);
-    assert_eq!(bench.receive(3, 3, told(3, 7, Some(1))), ["read 7 is ready"]);
+    assert_eq!(bench.receive(2, 3, read_index_reply(2, 7, Some(1))), [""; 0]);
+    assert_eq!(bench.receive(3, 3, read_index_reply(3, 7, Some(1))), ["read 7 is ready"]);
 }
 
 // The leader.

@@ -82,7 +82,7 @@ fn without_the_bound_of_the_last_new_entry_it_commits_what_is_not_the_leaders() 
 }
 
 #[test]
-fn it_is_held_and_released_as_any_request_and_says_what_it_said_when_it_was_sent() {
+fn it_is_held_and_released_as_any_request_and_keeps_its_content_from_when_it_was_sent() {
     let mut run = state("S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1");
     wait(&mut run, 120);
     act(&mut run, send(1, 2, true));

@@ -252,7 +252,7 @@ fn a_leader_that_becomes_a_learner_steps_down_when_that_is_committed() {
 }
 
 #[test]
-fn who_is_being_removed_stands_until_it_knows_that_this_is_committed_and_does_not_count_itself() {
+fn who_is_being_removed_starts_an_election_until_it_knows_that_this_is_committed_and_does_not_count_itself() {
     let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("23")));
     bench.sync_all();
@@ -295,7 +295,7 @@ fn learners_get_the_log_and_are_counted_for_nothing() {
 }
 
 #[test]
-fn learners_and_servers_that_know_of_no_cluster_do_not_stand() {
+fn learners_and_servers_that_know_of_no_cluster_do_not_start_an_election() {
     for configuration in [with_learners("23", "1"), of("23"), Configuration::NOBODY] {
         for pre_vote in [false, true] {
             let mut bench = NodeHarness::of(Options { pre_vote, ..options() }, configuration, 2, "2");

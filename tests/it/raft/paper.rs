@@ -57,7 +57,7 @@ fn s5_2_a_leader_sends_heartbeats_to_all_followers_periodically() {
 }
 
 #[test]
-fn s5_2_who_hears_nothing_stands_for_election_in_the_next_term() {
+fn s5_2_who_hears_nothing_becomes_a_candidate_in_the_next_term() {
     for mut bench in [NodeHarness::new(3, 1, 0, ""), NodeHarness::candidate(3, 1, "")] {
         bench.sync_all();
         let told = bench.fire(Timer::Election);
@@ -158,7 +158,7 @@ fn s5_3_a_leader_appends_and_sends_what_it_is_asked() {
 }
 
 #[test]
-fn s5_3_a_leader_commits_applies_and_tells_with_its_next_message() {
+fn s5_3_a_leader_commits_applies_and_announces_it_with_its_next_message() {
     let mut bench = NodeHarness::leader(3, 1, "");
     bench.propose();
     bench.sync_all();
@@ -335,7 +335,7 @@ fn s5_3_an_append_to_a_log_of_three() {
 // §5.4
 
 #[test]
-fn s5_4_1_a_candidate_tells_where_its_log_ends() {
+fn s5_4_1_a_candidate_reports_where_its_log_ends() {
     for (log, expected) in [("1", "vote? 1.1"), ("12", "vote? 2.2"), ("", "vote? 0.0")] {
         let mut bench = NodeHarness::new(3, 2, 0, log);
         let told = bench.fire(Timer::Election);

@@ -232,7 +232,7 @@ fn without_a_lease_a_lease_read_is_confirmed_by_a_round() {
 }
 
 #[test]
-fn a_transfer_that_waits_for_the_others_log_keeps_the_lease_until_the_other_is_told_to_stand() {
+fn a_transfer_that_waits_for_the_others_log_keeps_the_lease_until_the_other_is_asked_to_start_an_election() {
     let mut bench = settled(leases());
     ack(&mut bench, 3, 1);
     bench.propose();

@@ -166,7 +166,7 @@ fn a_lone_voter_that_was_restarted_commits_before_it_answers_reads() {
 /// `etcd-io/raft#99`: a leader kept serving lease reads after sending TimeoutNow, although votes in that
 /// election do not wait for the lease to end.
 #[test]
-fn a_leader_that_has_told_another_to_stand_has_no_lease_any_more_whatever_comes_of_it() {
+fn a_leader_that_has_asked_another_to_start_an_election_has_no_lease_any_more_whatever_comes_of_it() {
     let options = Options { lease: true, stickiness: true, noop: true, ..options() };
     let mut bench = leader(options, "123", 1, &of_terms("1"));
     heartbeat_round(&mut bench, &[2, 3]);
@@ -206,7 +206,7 @@ fn leadership_goes_to_voters_only() {
 /// `databendlabs/openraft#1805`: leadership was transferred to a newly promoted learner before it had
 /// received the entry that made it a voter.
 #[test]
-fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_included() {
+fn a_transfer_target_is_notified_only_when_it_has_the_whole_log_its_own_promotion_included() {
     let mut bench = leader(Options { noop: true, ..options() }, "12+3", 1, &of_terms("1"));
     heartbeat_round(&mut bench, &[2, 3]);
     let effects = ask_change(&mut bench, ConfigChange::Add(s(3)));
@@ -220,7 +220,7 @@ fn who_is_to_lead_is_told_so_only_when_it_has_the_whole_log_its_own_promotion_in
 /// `hashicorp/raft#487`: a leader kept accepting commands during a transfer. The target's log never caught
 /// up, and the leader refused it its vote.
 #[test]
-fn a_leader_that_hands_over_takes_no_commands_until_it_is_over() {
+fn a_leader_that_transfers_leadership_takes_no_commands_until_it_is_over() {
     let mut bench = leader(Options { noop: true, ..options() }, "123", 1, &of_terms("1"));
     heartbeat_round(&mut bench, &[2]);
     assert!(!sends_timeout_now(&ask_transfer(&mut bench, 3), 3), "S3 lacks something");
@@ -256,7 +256,7 @@ fn a_transfer_ends_with_the_leadership_in_which_it_began() {
 /// its log counted votes by the old one, which allows two leaders in a term. Those systems forbid such an
 /// election; here a configuration takes effect when it is appended.
 #[test]
-fn whoever_stands_counts_by_the_configuration_in_its_log_committed_or_not() {
+fn a_candidate_counts_by_the_configuration_in_its_log_committed_or_not() {
     for (told, restarted) in [(false, false), (false, true), (true, false), (true, true)] {
         let mut bench = node(options(), "123", 1, &of_terms("1"));
         hear(&mut bench, 2, 1, append_entries((1, 1), &[change(1, "1234")], 1));

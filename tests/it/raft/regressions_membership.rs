@@ -153,7 +153,7 @@ fn a_new_leader_takes_the_second_step_of_a_joint_change() {
 /// which cost C_old its majority. `etcd-io/etcd#13741`: a new server refused a snapshot taken before it
 /// joined.
 #[test]
-fn a_server_takes_a_snapshot_whether_or_not_it_stands_in_its_configuration() {
+fn a_server_takes_a_snapshot_whether_or_not_it_is_in_its_configuration() {
     for configuration in ["24&123", "24&123+1", "23+1", "23", "2345"] {
         let mut bench = node(options(), "", 0, &[]);
         hear(&mut bench, 2, 3, install(6, 3, configuration));
@@ -216,7 +216,7 @@ fn a_leader_that_has_removed_itself_leads_until_that_is_committed_and_then_falls
 /// restart, that may be one from before the server joined. `regressions_cluster.rs` tests this with a whole
 /// cluster.
 #[test]
-fn whoever_votes_in_a_configuration_that_may_be_in_force_stands() {
+fn whoever_votes_in_a_configuration_that_may_be_in_force_starts_an_election() {
     // commitIndex | the configurations in the log, in order | does S1 start an election?
     let table = "
         0 | 23 123 12 2 | yes

@@ -330,7 +330,7 @@ fn compacted_with(options: Options) -> NodeHarness {
 }
 
 /// Makes the leader step down.
-fn stepped_back(mut bench: NodeHarness) -> NodeHarness {
+fn stepped_down(mut bench: NodeHarness) -> NodeHarness {
     bench.step_described(Input::SteppedDown);
     bench.sync_all();
     bench
@@ -384,7 +384,7 @@ fn a_hint_that_names_the_term_of_the_snapshots_end_leads_to_the_entry_behind_it(
     bench.take_snapshot(3, 10);
     bench.sync_all();
     bench.propose();
-    let mut bench = stepped_back(bench).elected();
+    let mut bench = stepped_down(bench).elected();
     let hint = ConflictHint { term: Some(Term(2)), index: Index(2) };
     let told = bench.receive(3, 4, appended(4, 5, 0, AppendOutcome::Mismatch { hint: Some(hint) }));
     let told: Vec<&str> = sent(&told).into_iter().filter(|told| told.starts_with("to S3")).collect();

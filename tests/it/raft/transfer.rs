@@ -21,7 +21,7 @@ fn settled(options: Options) -> NodeHarness {
 // The old leader.
 
 #[test]
-fn who_has_the_whole_log_is_asked_to_stand_at_once() {
+fn who_has_the_whole_log_is_asked_to_start_an_election_at_once() {
     let mut bench = settled(options());
     let told = bench.transfer(2);
     assert!(has(&told, "to S2 t2: stand now") && has(&told, "transfer timer"), "{told:?}");
@@ -129,7 +129,7 @@ fn it_ends_with_the_leadership() {
 // The target.
 
 #[test]
-fn who_is_asked_to_stand_does_so_though_it_hears_the_leader_and_says_why() {
+fn who_is_asked_to_start_an_election_does_so_though_it_hears_the_leader_and_says_why() {
     for pre_vote in [false, true] {
         let options = Options { pre_vote, stickiness: true, ..options() };
         let mut bench = NodeHarness::with(options, 3, 2, 0, "12");
@@ -158,14 +158,14 @@ fn an_election_that_follows_a_failed_one_is_like_any_other() {
 }
 
 #[test]
-fn a_request_of_an_older_term_to_stand_is_ignored() {
+fn a_request_of_an_older_term_to_start_an_election_is_ignored() {
     let mut bench = NodeHarness::new(3, 2, 0, "12");
     assert_eq!(bench.receive(3, 1, MessageBody::TimeoutNow), [""; 0]);
     assert_eq!(bench.state(), "F2 v0 12 c0");
 }
 
 #[test]
-fn a_request_of_a_higher_term_to_stand_brings_that_term_first() {
+fn a_request_of_a_higher_term_to_start_an_election_brings_that_term_first() {
     let mut bench = NodeHarness::new(3, 2, 3, "12");
     bench.receive(3, 5, MessageBody::TimeoutNow);
     assert_eq!(bench.state(), "C6 v1 12 c0");
@@ -173,7 +173,7 @@ fn a_request_of_a_higher_term_to_stand_brings_that_term_first() {
 }
 
 #[test]
-fn a_leader_or_who_stands_already_is_not_confused_by_it() {
+fn a_leader_or_a_candidate_is_not_confused_by_it() {
     let mut bench = NodeHarness::leader(3, 2, "1");
     assert_eq!(bench.receive(2, 2, MessageBody::TimeoutNow), [""; 0]);
     let mut bench = NodeHarness::candidate(3, 2, "1");
@@ -283,7 +283,7 @@ fn if_the_other_is_down_the_leader_goes_on_after_an_election_timeout_with_what_h
 }
 
 #[test]
-fn a_request_to_stand_that_comes_after_the_leader_has_given_up_still_counts_and_harms_nobody() {
+fn a_request_to_start_an_election_that_comes_after_the_leader_has_given_up_still_counts_and_harms_nobody() {
     let mut run = led_by_1(&setup(3));
     transfer(&mut run, 2);
     let (message, _) = in_flight_between(&run, 1, 2)

@@ -464,7 +464,7 @@ fn options_that_can_block_a_cluster_for_ever_are_warned_of() {
 // A leader that is removed (D3.10, D4.2.2).
 
 #[test]
-fn with_the_option_a_removed_leader_hands_over_before_it_steps_down() {
+fn with_the_option_a_removed_leader_transfers_leadership_before_it_steps_down() {
     let mut bench = settled(Options { hand_over_on_removal: true, ..noop() }, "123");
     bench.change(ConfigChange::Remove(s(1)));
     stored(&mut bench, 3, 2);
@@ -488,7 +488,7 @@ fn a_removed_leader_whose_successor_is_silent_steps_down_after_an_election_timeo
 }
 
 #[test]
-fn the_sentence_says_that_a_removed_leader_hands_over() {
+fn the_sentence_says_that_a_removed_leader_transfers_leadership() {
     let options = wavetank::sim::SimOptions { noop: true, hand_over_on_removal: true, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());

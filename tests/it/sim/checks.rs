@@ -554,7 +554,7 @@ fn a_command_that_takes_effect_twice_is_named_with_both_entries() {
 }
 
 #[test]
-fn only_sessions_promise_that_a_command_takes_effect_once() {
+fn only_sessions_guarantee_that_a_command_takes_effect_once() {
     let run = asked_twice(false);
     assert_eq!(server(&run, 1).store.get("x"), Some("2"), "the retry took effect as well");
     assert_eq!(run.violations(), []);
@@ -601,7 +601,7 @@ fn what_is_wrong_from_the_start_is_dated_at_the_first_event() {
 }
 
 #[test]
-fn disks_that_lie_and_never_lose_anything_break_nothing_but_what_is_said_of_disks() {
+fn disks_that_lie_and_never_lose_anything_break_nothing_but_the_disk_properties() {
     for seed in 0..5 {
         let mut setup = Setup::new(5, seed);
         setup.options.workload_every_us = 50_000;

@@ -85,7 +85,7 @@ fn a_crash_loses_what_was_not_on_the_disk_yet() {
 }
 
 #[test]
-fn a_term_that_a_crash_caught_in_memory_was_never_heard_of_and_no_promise_falls() {
+fn a_term_that_a_crash_caught_in_memory_was_never_heard_of_and_no_property_is_violated() {
     let mut setup = Setup::new(3, 1);
     setup.options.fsync = TimerRange { min_us: 50_000, max_us: 50_000 };
     let mut run = Run::new(&setup).unwrap();
@@ -524,7 +524,7 @@ fn a_message_delivered_by_hand_arrives_now() {
 }
 
 #[test]
-fn in_manual_mode_time_stands_still_and_everything_goes_by_hand() {
+fn in_manual_mode_time_is_frozen_and_everything_goes_by_hand() {
     let mut run = cluster(3, 1);
     act(&mut run, Action::Manual { on: true });
     wait(&mut run, 100_000);

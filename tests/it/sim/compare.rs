@@ -26,7 +26,7 @@ fn done(mut comparing: RunComparer) -> RunComparison {
     }
 }
 
-fn told(comparison: &RunComparison) -> Vec<String> {
+fn difference_texts(comparison: &RunComparison) -> Vec<String> {
     comparison.differences.iter().map(|it| difference(it, ["A", "B"])).collect()
 }
 
@@ -47,7 +47,7 @@ fn a_recording_does_not_differ_from_itself() {
     let recording = run(900_000).recording();
     let comparison = compare(&recording, &recording);
     assert!(comparison.parting.is_none() && !comparison.cut_short);
-    assert_eq!(told(&comparison), [""; 0]);
+    assert_eq!(difference_texts(&comparison), [""; 0]);
     assert_eq!(comparison.tapes[0], comparison.tapes[1]);
 }
 
@@ -59,7 +59,11 @@ fn the_same_run_for_longer_parts_where_the_shorter_one_ends() {
     let parting = comparison.parting.as_ref().expect("one goes on");
     assert_eq!((parting.same, parting.first[0].is_none()), (events, true));
     assert_eq!(parting.first[1].as_ref().map(|event| event.id.0), Some(events));
-    assert!(told(&comparison)[0].starts_with("A ends at 700 ms after"), "{:?}", told(&comparison));
+    assert!(
+        difference_texts(&comparison)[0].starts_with("A ends at 700 ms after"),
+        "{:?}",
+        difference_texts(&comparison)
+    );
 }
 
 #[test]
@@ -81,7 +85,7 @@ fn a_message_that_is_lost_is_the_first_difference() {
 }
 
 #[test]
-fn what_differs_at_the_end_is_said() {
+fn what_differs_at_the_end_is_reported() {
     let mut one = run(520_000);
     let leader = one.world().ids().find(|id| one.world().server(*id).unwrap().node.is_leader()).unwrap();
     let mut other = one.clone();
@@ -91,7 +95,7 @@ fn what_differs_at_the_end_is_said() {
     [&mut one, &mut other].into_iter().for_each(|run| run.run_until(3_000_000));
     let comparison = compare(&one.recording(), &other.recording());
     let all = &comparison.differences;
-    let text = told(&comparison).join("\n");
+    let text = difference_texts(&comparison).join("\n");
     assert!(all.iter().any(|it| matches!(it, FinalDifference::Leader(_, [None, Some(_)]))), "{text}");
     assert!(
         all.iter().any(
@@ -123,7 +127,7 @@ fn runs_that_begin_differently_have_nothing_in_common() {
     let comparison = compare(&two[0], &two[1]);
     assert_eq!(comparison.parting.as_ref().map(|parting| parting.same), Some(0));
     assert_eq!(
-        told(&comparison),
+        difference_texts(&comparison),
         [
             "S1 is a follower in term 1 in A and a follower in term 2 in B.",
             "From entry 2 on, S1's log has one entry of term 1 in A and one entry of term 2 in B.",

@@ -261,7 +261,7 @@ fn without_a_range_of_its_own_a_disk_is_written_as_ever() {
 }
 
 #[test]
-fn where_the_disks_of_a_majority_are_slow_or_stall_nobody_promises_a_leader() {
+fn where_the_disks_of_a_majority_are_slow_or_stall_no_leader_is_guaranteed() {
     let equal = Setup { rules_off: Rules::without(&[Rule::RandomisedTimeouts]), ..setup(|_| {}) };
     let falls = |actions: &[Action]| {
         let mut run = state_with(&equal, "S1:F1 1 / S2:F1 1 / S3:F1 1");
@@ -278,7 +278,7 @@ fn where_the_disks_of_a_majority_are_slow_or_stall_nobody_promises_a_leader() {
 }
 
 #[test]
-fn that_the_disk_is_why_elections_fail_is_said() {
+fn that_the_disk_is_why_elections_fail_is_reported() {
     let told = |change: fn(&mut SimOptions)| setup(change).options.warnings();
     let slow = |us| move |options: &mut SimOptions| options.fsync = exactly(us);
     assert_eq!(told(|_| {}), [] as [String; 0]);

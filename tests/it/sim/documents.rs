@@ -56,7 +56,7 @@ fn a_plain_recording_is_a_document_of_one_branch_that_opens_at_its_end() {
 }
 
 #[test]
-fn what_need_not_be_said_is_left_out_and_read_as_nothing() {
+fn empty_fields_are_omitted_and_read_as_empty() {
     let text = RunDocument::of(recording()).to_json();
     for name in ["parent", "fork", "marks", "captions", "\"events\""] {
         assert!(!text.contains(name), "{name} in {text}");
@@ -157,7 +157,7 @@ fn what_does_not_fit_together_is_refused_with_a_sentence_that_says_what() {
 }
 
 #[test]
-fn a_document_of_a_later_version_says_so_whatever_else_stands_in_it() {
+fn a_document_of_a_later_version_says_so_whatever_else_is_in_it() {
     let text = r#"{"wavetank":3,"worlds":[{"seed":7.5}],"branches":"elsewhere"}"#;
     let why = RunDocument::from_text(text).unwrap_err().to_string();
     assert!(why.contains("version 3") && why.contains("Reload the page"), "{why}");
@@ -187,7 +187,7 @@ fn a_document_with_too_many_actions_is_refused_before_all_of_it_is_read() {
 }
 
 #[test]
-fn what_is_no_run_at_all_is_told_from_a_broken_one() {
+fn what_is_no_run_at_all_is_distinguished_from_a_broken_one() {
     for text in ["", "  \n", "[]", "hello", "\u{1f980}", "<html>", "{}", r#"{"name":"package"}"#] {
         let why = RunDocument::from_text(text).unwrap_err().to_string();
         assert!(why.starts_with("This is not a Wavetank run"), "{text}: {why}");

@@ -163,7 +163,7 @@ fn a_goal_is_written_as_it_is_read() {
 }
 
 #[test]
-fn what_is_wrong_is_told_with_its_place_and_what_to_write() {
+fn what_is_wrong_is_reported_with_its_place_and_what_to_write() {
     let table = [
         ("", 1, "a condition is missing"),
         ("   ", 4, "a condition is missing"),
@@ -226,7 +226,7 @@ fn what_is_wrong_is_told_with_its_place_and_what_to_write() {
 }
 
 #[test]
-fn a_goal_says_what_it_has_to_remember_and_whether_it_tells_servers_apart() {
+fn a_goal_says_what_it_has_to_remember_and_whether_it_distinguishes_servers() {
     // goal | bits | whether it names servers
     let table = [
         ("leaders >= 2", 0, false),
@@ -296,7 +296,7 @@ fn who_can_win_is_decided_by_the_rules_in_force() {
 }
 
 #[test]
-fn a_timed_run_is_a_scene_with_servers_that_ask_before_they_stand_and_with_snapshots() {
+fn a_timed_run_is_a_scene_with_servers_that_ask_before_they_start_an_election_and_with_snapshots() {
     let mut setup = Setup::new(5, 3);
     setup.options.pre_vote = true;
     let mut run = Run::new(&Setup { servers: 3, ..setup.clone() }).unwrap();

@@ -65,7 +65,7 @@ fn without_a_session_what_is_asked_again_may_take_effect_twice() {
 }
 
 #[test]
-fn with_a_session_it_takes_effect_once_or_the_promise_falls() {
+fn with_a_session_it_takes_effect_once_or_the_property_is_violated() {
     for (rule_is_on, told) in [(true, "1"), (false, "2")] {
         let mut setup = Setup::new(3, 1);
         setup.options.sessions = true;
@@ -104,7 +104,7 @@ fn stale_read(mode: ReadMode) -> Run {
 }
 
 #[test]
-fn a_stale_read_breaks_the_promise_and_the_violation_names_what_was_overlooked() {
+fn a_stale_read_violates_the_property_and_the_violation_names_what_was_overlooked() {
     let run = stale_read(ReadMode::ReadIndex);
     assert_eq!(broken(&run), [Property::Linearizability]);
     let [violation] = run.violations() else { panic!("{:?}", run.violations()) };
@@ -120,7 +120,7 @@ fn a_stale_read_breaks_the_promise_and_the_violation_names_what_was_overlooked()
 }
 
 #[test]
-fn local_reads_promise_nothing() {
+fn local_reads_guarantee_nothing() {
     assert_eq!(broken(&stale_read(ReadMode::Local)), []);
 }
 
@@ -140,7 +140,7 @@ fn client_by_hand(run: &mut Run) {
 }
 
 #[test]
-fn a_stale_read_is_one_where_time_stands_still() {
+fn a_stale_read_is_one_where_time_is_frozen() {
     let off = [Rule::ReadConfirmed, Rule::ReadAfterOwnTermCommit];
     let mut run = manual_state(&without(&Setup::new(3, 1), &off), LED);
     elect_by(&mut run, 3, &[2]);
@@ -159,7 +159,7 @@ fn a_stale_read_is_one_where_time_stands_still() {
 }
 
 #[test]
-fn what_is_proposed_while_somebody_reads_may_be_read_where_time_stands_still() {
+fn what_is_proposed_while_somebody_reads_may_be_read_where_time_is_frozen() {
     let mut run = manual_state(&Setup::new(3, 1), LED);
     act(&mut run, Action::Submit { op: get(), to: Some(s(1)), mode: Some(ReadMode::Log), client: None });
     act(&mut run, Action::Propose { server: s(1), op: put("x", "7") });

@@ -170,7 +170,7 @@ fn under_a_constrained_election_nobody_is_elected() {
 }
 
 #[test]
-fn the_event_says_which_links_are_left_and_the_tape_knows_the_cuts() {
+fn the_event_says_which_links_are_left_and_the_term_history_knows_the_cuts() {
     let mut timeline = Timeline::of(&state("S1:L1 1 / S2 1 / S3 1").recording()).unwrap();
     timeline.seek(SeekTarget::End, u64::MAX);
     let id = timeline.act(Action::LinkPreset { preset: LinkPreset::OneWay }).unwrap();

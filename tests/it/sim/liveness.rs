@@ -65,7 +65,7 @@ fn the_timer_rules() {
 }
 
 #[test]
-fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_it_nothing_is_promised() {
+fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_it_nothing_is_guaranteed() {
     let told = falls(Rule::PreVote);
     assert!(
         told.contains("prevented S1 and S2 from electing a stable leader, yet the term keeps rising"),
@@ -77,7 +77,7 @@ fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_i
 }
 
 #[test]
-fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is_promised() {
+fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is_guaranteed() {
     let told = falls(Rule::CheckQuorum);
     assert!(
         told.contains("S2 and S3 from electing a leader, yet there is no working leader in term 2"),
@@ -89,7 +89,7 @@ fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is
 }
 
 #[test]
-fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_promised() {
+fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_guaranteed() {
     let told = falls(Rule::Stickiness);
     assert!(
         told.contains("S1, S2 and S3 from electing a stable leader, yet the term keeps rising"),
@@ -114,7 +114,7 @@ fn without_chance(change: impl Fn(&mut SimOptions), script: impl Fn(&mut Run)) -
 }
 
 #[test]
-fn where_something_is_in_the_way_nothing_is_promised() {
+fn where_something_is_in_the_way_nothing_is_guaranteed() {
     let nothing = |_: &mut Run| {};
     let table: [(&str, bool, Run); 8] = [
         ("nothing", true, without_chance(|_| {}, nothing)),
@@ -359,7 +359,7 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
 }
 
 #[test]
-fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_promised_nothing() {
+fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_guaranteed_nothing() {
     // S1 is a stale leader that S2 follows. Without CheckQuorum, S1 does not notice (D6.2).
     let options = SimOptions { client_attempts: 1000, ..SimOptions::default() };
     let five = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2 / S5:F2 2";
@@ -449,7 +449,7 @@ fn a_cluster_that_changes_all_the_time_is_well() {
 
 /// Three of four servers are up, a majority of both configurations, and none of them can be elected.
 #[test]
-fn no_leader_is_promised_where_the_newest_log_is_on_a_learner_whose_vote_is_needed() {
+fn no_leader_is_guaranteed_where_the_newest_log_is_on_a_learner_whose_vote_is_needed() {
     let mut run = manual_state(&Setup::new(3, 1), LED);
     let change = |run: &mut Run, change| {
         act(run, Action::Change { change, at: Some(s(1)) });

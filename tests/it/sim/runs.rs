@@ -84,7 +84,7 @@ fn five_servers_elect_a_leader_commit_and_recover() {
 }
 
 #[test]
-fn time_never_runs_past_where_it_was_told_to_stop_though_a_paused_server_gets_mail() {
+fn time_never_runs_past_where_it_was_asked_to_stop_though_a_paused_server_gets_mail() {
     let mut run = cluster(3, 7);
     run.run_until(1_000_000);
     let leader = any_leader(&mut run);
@@ -166,7 +166,7 @@ fn how_many_events_are_kept_changes_nothing() {
 }
 
 #[test]
-fn a_run_that_stands_still_between_actions_is_replayed_too() {
+fn a_run_that_does_not_advance_between_actions_is_replayed_too() {
     let mut run = manual_state(&Setup::new(3, 1), "S1 1 / S2 1 / S3 1");
     elect_by(&mut run, 2, &[3]);
     propose(&mut run, 2, "a");
@@ -377,7 +377,7 @@ fn a_recording_of_a_newer_version_is_refused_whatever_else_is_in_it() {
 }
 
 #[test]
-fn a_recording_of_a_newer_meaning_is_refused_for_its_meaning() {
+fn a_recording_of_newer_semantics_is_refused_for_its_semantics() {
     let semantics = |number: u32| changed("\"semantics\": 2", &format!("\"semantics\": {number}"));
     assert_eq!(semantics(SEMANTICS + 1), Err(RecordingError::NewerMeaning(SEMANTICS + 1)));
     assert_eq!(semantics(0), Err(RecordingError::NoMeaning));

@@ -25,7 +25,7 @@ fn document(ms: u64) -> RunDocument {
 }
 
 /// When which server crashed, and when the run ends, in ms.
-fn told(document: &RunDocument) -> (Vec<(u64, String)>, u64) {
+fn crashes_and_end(document: &RunDocument) -> (Vec<(u64, String)>, u64) {
     let recording = &document.branch().unwrap().recording;
     let crashes = recording.actions.iter().map(|stamped| match &stamped.action {
         Action::Crash { server } => (stamped.when.at_us / 1000, server.to_string()),
@@ -43,13 +43,13 @@ fn what_was_done_since_it_was_stored_is_in_the_run_again_and_only_once() {
     let mut journal =
         ActionJournal { actions: vec![(4, crash(60, 1)), (5, crash(70, 2))], ..ActionJournal::default() };
     let (once, line) = journal.clone().applied_to(Some((document(50), 3))).unwrap();
-    assert_eq!(told(&once), (crashes(&[(60, "S1"), (70, "S2")]), 70));
+    assert_eq!(crashes_and_end(&once), (crashes(&[(60, "S1"), (70, "S2")]), 70));
     assert_eq!(line, 5);
     let (twice, line) = journal.clone().applied_to(Some((once.clone(), line))).unwrap();
     assert_eq!((&twice, line), (&once, 5));
     journal.actions.push((6, crash(80, 3)));
     let (more, _) = journal.applied_to(Some((once, 5))).unwrap();
-    assert_eq!(told(&more).0, crashes(&[(60, "S1"), (70, "S2"), (80, "S3")]));
+    assert_eq!(crashes_and_end(&more).0, crashes(&[(60, "S1"), (70, "S2"), (80, "S3")]));
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn a_run_that_was_never_stored_is_in_its_journal() {
     let journal =
         ActionJournal { whole: Some((1, Some(text))), actions: vec![(2, crash(10, 1))], moment: None };
     let (run, line) = journal.applied_to(None).unwrap();
-    assert_eq!((told(&run), line), ((crashes(&[(10, "S1")]), 10), 2));
+    assert_eq!((crashes_and_end(&run), line), ((crashes(&[(10, "S1")]), 10), 2));
     assert_eq!(ActionJournal::default().applied_to(None), None);
     let lost = ActionJournal { actions: vec![(2, crash(10, 1))], ..ActionJournal::default() };
     assert_eq!(lost.applied_to(None), None, "of actions alone no run can be made");
@@ -68,7 +68,8 @@ fn a_run_that_was_never_stored_is_in_its_journal() {
 fn a_whole_run_in_the_journal_counts_when_it_is_later_than_the_stored_one() {
     let journal =
         ActionJournal { whole: Some((7, Some(document(90).to_json()))), ..ActionJournal::default() };
-    let ends = |stored| told(&journal.clone().applied_to(Some((document(50), stored))).unwrap().0).1;
+    let ends =
+        |stored| crashes_and_end(&journal.clone().applied_to(Some((document(50), stored))).unwrap().0).1;
     assert_eq!((ends(6), ends(7), ends(8)), (90, 50, 50));
 }
 
@@ -77,12 +78,15 @@ fn actions_of_a_branch_that_nobody_could_note_are_not_put_into_another() {
     let actions = vec![(4, crash(60, 1)), (6, crash(70, 2))];
     let journal = ActionJournal { whole: Some((5, None)), actions, moment: None };
     let (run, line) = journal.clone().applied_to(Some((document(50), 3))).unwrap();
-    assert_eq!((told(&run).0, line), (crashes(&[(60, "S1")]), 4));
+    assert_eq!((crashes_and_end(&run).0, line), (crashes(&[(60, "S1")]), 4));
     // Once their branch is saved, the journal's actions apply.
-    assert_eq!(told(&journal.applied_to(Some((document(50), 5))).unwrap().0).0, crashes(&[(70, "S2")]));
+    assert_eq!(
+        crashes_and_end(&journal.applied_to(Some((document(50), 5))).unwrap().0).0,
+        crashes(&[(70, "S2")])
+    );
     let garbled =
         ActionJournal { whole: Some((5, Some("{".into()))), actions: vec![(6, crash(70, 2))], moment: None };
-    assert_eq!(told(&garbled.applied_to(Some((document(50), 3))).unwrap().0).0, []);
+    assert_eq!(crashes_and_end(&garbled.applied_to(Some((document(50), 3))).unwrap().0).0, []);
 }
 
 #[test]
@@ -95,9 +99,9 @@ fn who_acts_in_the_past_acts_in_a_branch() {
     let whole = Some((4, Some(whole.to_json())));
     let journal = ActionJournal { whole, actions: vec![(5, crash(20, 1))], moment: None };
     let (forked, _) = journal.applied_to(Some((document(50), 3))).unwrap();
-    assert_eq!(told(&forked), (crashes(&[(20, "S1")]), 20));
+    assert_eq!(crashes_and_end(&forked), (crashes(&[(20, "S1")]), 20));
     assert_eq!(
-        told(&RunDocument { current: 0, ..forked }),
+        crashes_and_end(&RunDocument { current: 0, ..forked }),
         (crashes(&[]), 50),
         "what followed before is kept"
     );
@@ -111,7 +115,7 @@ fn the_moment_that_was_shown_is_shown_again() {
     let shown = |number, ms, events| {
         let moment = Some((number, JournalPosition { at: at(ms), events }));
         let (run, _) = ActionJournal { moment, ..ActionJournal::default() }.applied_to(stored()).unwrap();
-        (told(&run).1, run.open.events)
+        (crashes_and_end(&run).1, run.open.events)
     };
     assert_eq!(shown(3, 80, 9), (80, None), "time went on after it was stored");
     assert_eq!(shown(3, 20, 4), (50, Some(4)), "a moment in the past; what follows it stays");
@@ -122,7 +126,7 @@ fn the_moment_that_was_shown_is_shown_again() {
         ..ActionJournal::default()
     };
     let (run, _) = late.applied_to(stored()).unwrap();
-    assert_eq!((told(&run).1, run.open.events), (60, None), "what was done last is shown");
+    assert_eq!((crashes_and_end(&run).1, run.open.events), (60, None), "what was done last is shown");
 }
 
 #[test]

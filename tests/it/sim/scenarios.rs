@@ -522,7 +522,7 @@ fn churn(setup: &Setup, seed: u64) -> usize {
 }
 
 #[test]
-fn what_a_client_was_told_is_true_while_servers_come_and_go() {
+fn replies_to_clients_are_correct_while_servers_come_and_go() {
     for seed in 0..4 {
         let done = churn(&Setup::new(5, seed), seed);
         assert!(done > 150, "{done} of 200");
@@ -530,7 +530,7 @@ fn what_a_client_was_told_is_true_while_servers_come_and_go() {
 }
 
 #[test]
-fn what_a_client_was_told_is_true_on_bad_links_as_well() {
+fn replies_to_clients_are_correct_on_bad_links_as_well() {
     for seed in 0..4 {
         let mut setup = Setup::new(5, seed);
         let latency = TimerRange { min_us: 0, max_us: 27_000 };

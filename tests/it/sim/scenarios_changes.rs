@@ -26,7 +26,7 @@ fn cautious() -> SimOptions {
 // Combinations of options.
 
 #[test]
-fn with_pre_votes_one_server_that_stands_without_need_changes_nothing() {
+fn with_pre_votes_one_server_that_starts_an_election_without_need_changes_nothing() {
     let mut run = cluster_with(3, 1, cautious());
     elect(&mut run, 1);
     // At any moment between two heartbeats.
@@ -403,7 +403,7 @@ fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_i
 /// Applies random single and joint membership changes to six servers, three of them initial members, amid
 /// crashes, partitions, transfers and snapshots. After healing, the final members must have a leader and
 /// equal states.
-fn members_in_a_storm(seed: u64) {
+fn members_in_a_fault_run(seed: u64) {
     let mut dice = TestRng::new(seed);
     let options = SimOptions {
         lease: dice.one_in(3),
@@ -464,7 +464,7 @@ fn members_in_a_storm(seed: u64) {
 }
 
 #[test]
-fn members_come_and_go_in_a_storm_and_those_who_stay_come_together() {
+fn members_come_and_go_in_a_fault_run_and_those_who_stay_come_together() {
     // With the last two seeds, the server with the longest log is removed by an entry in that log.
-    (0..150).chain([825, 979]).for_each(members_in_a_storm);
+    (0..150).chain([825, 979]).for_each(members_in_a_fault_run);
 }

@@ -99,30 +99,30 @@ fn snapshots_under(trouble: SnapshotFaults, seed: u64) {
     assert_converges(&mut run);
 }
 
-const CALM: SnapshotFaults = SnapshotFaults { cut_off: false, crash: false, bad_links: false, chunk: 0 };
+const NO_FAULTS: SnapshotFaults = SnapshotFaults { cut_off: false, crash: false, bad_links: false, chunk: 0 };
 
 #[test]
 fn who_was_cut_off_is_sent_a_snapshot() {
-    snapshots_under(SnapshotFaults { cut_off: true, ..CALM }, 2);
-    snapshots_under(SnapshotFaults { cut_off: true, chunk: 7, ..CALM }, 2);
+    snapshots_under(SnapshotFaults { cut_off: true, ..NO_FAULTS }, 2);
+    snapshots_under(SnapshotFaults { cut_off: true, chunk: 7, ..NO_FAULTS }, 2);
 }
 
 #[test]
 fn who_was_cut_off_is_sent_a_snapshot_over_bad_links_too() {
-    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, ..CALM }, 3);
-    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, chunk: 20, ..CALM }, 3);
+    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, ..NO_FAULTS }, 3);
+    snapshots_under(SnapshotFaults { cut_off: true, bad_links: true, chunk: 20, ..NO_FAULTS }, 3);
 }
 
 #[test]
 fn who_was_down_is_sent_a_snapshot() {
-    snapshots_under(SnapshotFaults { crash: true, ..CALM }, 4);
-    snapshots_under(SnapshotFaults { crash: true, chunk: 7, ..CALM }, 4);
+    snapshots_under(SnapshotFaults { crash: true, ..NO_FAULTS }, 4);
+    snapshots_under(SnapshotFaults { crash: true, chunk: 7, ..NO_FAULTS }, 4);
 }
 
 #[test]
 fn who_was_down_is_sent_a_snapshot_over_bad_links_too() {
-    snapshots_under(SnapshotFaults { crash: true, bad_links: true, ..CALM }, 5);
-    snapshots_under(SnapshotFaults { crash: true, bad_links: true, chunk: 20, ..CALM }, 5);
+    snapshots_under(SnapshotFaults { crash: true, bad_links: true, ..NO_FAULTS }, 5);
+    snapshots_under(SnapshotFaults { crash: true, bad_links: true, chunk: 20, ..NO_FAULTS }, 5);
 }
 
 #[test]

@@ -59,7 +59,7 @@ fn a_random_server_crashes_every_five_seconds_and_comes_back_after_one() {
 }
 
 #[test]
-fn what_a_schedule_does_is_caused_by_its_action_and_stands_in_no_recording() {
+fn what_a_schedule_does_is_caused_by_its_action_and_is_in_no_recording() {
     let mut run = cluster(5, 7);
     let id = act(&mut run, every(ScheduledFault::Pause, S, Some(300_000)));
     run.run_until(5 * S);
@@ -182,7 +182,7 @@ fn a_schedule_that_finds_nothing_to_do_says_so() {
 }
 
 #[test]
-fn each_thing_that_is_set_and_done_is_said_in_words() {
+fn each_thing_that_is_set_and_done_is_described() {
     let mut run = state("S1:L1 1 / S2 1 / S3 1");
     let mut say = |action: Action| {
         let id = act(&mut run, action);
@@ -271,7 +271,7 @@ fn busy(seed: u64) -> Run {
 }
 
 #[test]
-fn the_same_recording_gives_the_same_digest_and_breaks_no_promise() {
+fn the_same_recording_gives_the_same_digest_and_violates_no_property() {
     for seed in 1..=8 {
         let run = busy(seed);
         let recording = run.recording();
@@ -510,7 +510,7 @@ fn workloads_and_schedules_replay_to_the_same_digest_and_nobody_sees_two_copies(
 }
 
 #[test]
-fn a_background_client_that_is_told_a_lie_is_noticed() {
+fn a_background_client_that_gets_a_wrong_reply_is_noticed() {
     // Without read confirmation, a stale leader in a minority keeps serving clients that mostly read.
     // Sessions rule out duplicated writes as another explanation.
     let rules_off = Rules::ALL_ON.set(Rule::ReadConfirmed, false);

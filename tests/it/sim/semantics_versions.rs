@@ -54,7 +54,7 @@ fn differs(standing: ReplayStatus) -> Divergence {
 }
 
 #[test]
-fn a_run_of_an_earlier_meaning_that_runs_as_it_did_is_taken_over_without_a_word() {
+fn a_run_of_earlier_semantics_that_runs_as_it_did_is_taken_over_without_a_word() {
     let timeline = opened(&earlier(), SeekTarget::End);
     let branch = timeline.branch();
     assert_eq!((branch.replay_status(), branch.recorded_semantics()), (ReplayStatus::Own, 1));
@@ -128,7 +128,7 @@ fn a_run_that_is_shorter_here_differs_as_well() {
 type ContinueRun = fn(&mut Timeline);
 
 #[test]
-fn whoever_goes_on_goes_on_by_this_meaning() {
+fn whoever_goes_on_goes_on_by_the_current_semantics() {
     let ways: [(&str, ContinueRun); 4] = [
         ("time goes by", |timeline| timeline.run_until(31_000_000)),
         ("a step", |timeline| assert!(timeline.step())),
@@ -148,7 +148,7 @@ fn whoever_goes_on_goes_on_by_this_meaning() {
 }
 
 #[test]
-fn whoever_acts_in_its_past_leaves_it_as_it_was_in_a_branch_of_this_meaning() {
+fn whoever_acts_in_its_past_leaves_it_as_it_was_in_a_branch_of_the_current_semantics() {
     let mut timeline = opened(&different(), SeekTarget::End);
     while !timeline.seek(SeekTarget::Time(15_000_000), 1000) {}
     timeline.act(Action::Crash { server: s(2) }).expect("it is up");
@@ -165,7 +165,7 @@ fn whoever_acts_in_its_past_leaves_it_as_it_was_in_a_branch_of_this_meaning() {
 }
 
 #[test]
-fn a_recording_without_digests_is_not_said_to_run_as_it_did() {
+fn a_recording_without_digests_is_not_reported_to_run_as_it_did() {
     let mut document = earlier();
     document.branches[0].marks.clear();
     let timeline = opened(&document, SeekTarget::End);
@@ -184,7 +184,7 @@ fn a_recording_without_digests_is_not_said_to_run_as_it_did() {
 }
 
 #[test]
-fn what_is_told_without_a_timeline_is_what_a_timeline_tells() {
+fn the_replay_status_is_the_same_without_a_timeline() {
     let standing = |document: &RunDocument| document.branches[0].replay_status().expect("it makes a run");
     assert_eq!(standing(&earlier()), ReplayStatus::Own);
     assert_eq!(standing(&made_here()), ReplayStatus::Own);
@@ -195,7 +195,7 @@ fn what_is_told_without_a_timeline_is_what_a_timeline_tells() {
 }
 
 #[test]
-fn a_file_of_this_meaning_that_was_changed_says_something_else() {
+fn a_file_of_the_current_semantics_that_was_changed_says_something_else() {
     let mut document = made_here();
     document.branches[0].marks[1].digest = Digest(7);
     let timeline = opened(&document, SeekTarget::End);
@@ -206,7 +206,7 @@ fn a_file_of_this_meaning_that_was_changed_says_something_else() {
 }
 
 #[test]
-fn what_a_run_records_of_itself_is_of_the_meaning_by_which_it_ran() {
+fn what_a_run_records_of_itself_is_of_the_semantics_by_which_it_ran() {
     let BranchData { recording, .. } = different().branches.remove(0);
     assert_eq!(Run::replay(&recording).expect("it makes a run").recording().semantics, SEMANTICS);
     let timeline = opened(&different(), SeekTarget::End);

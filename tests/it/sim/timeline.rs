@@ -314,7 +314,7 @@ fn a_run_that_replays_differently_says_from_where_on() {
 }
 
 #[test]
-fn a_recording_that_is_told_is_a_branch_once() {
+fn an_added_recording_is_a_branch_once() {
     let mut timeline = busy();
     let recording = timeline.recording().clone();
     let caption = || vec![Caption { until: 10, text: "Ten events".into() }];

@@ -1,7 +1,7 @@
 //! Checks leadership: a leader in contact with a majority stays, one without contact steps down, and a
 //! missing leader is soon replaced.
 
-use super::observer::{ObservedEvent, ObservedHistory, active_set, is_calm, is_led};
+use super::observer::{ObservedEvent, ObservedHistory, active_set, is_healthy, is_led};
 use std::collections::BTreeMap;
 use wavetank::raft::{
     Configuration, MAX_SERVERS, Message, MessageBody, RoleName, ServerId, ServerSet, Term, quorum,
@@ -245,7 +245,7 @@ impl ElectionDeadlineCheck {
     /// `handed_us` is when a transfer was accepted last.
     pub fn look(&mut self, sight: ObservedEvent, handed_us: Option<u64>) -> Option<String> {
         let ObservedEvent { world, event, past } = sight;
-        if is_led(world) || !is_calm(world) {
+        if is_led(world) || !is_healthy(world) {
             self.unled_since_us = None;
             return None;
         }

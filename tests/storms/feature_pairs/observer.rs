@@ -127,7 +127,7 @@ pub fn active_set(world: &World) -> ServerSet {
 
 /// Returns whether nothing prevents an election or a transfer: no link is cut, a majority of every
 /// configuration in use is up, and no removed server can disrupt the others.
-pub fn is_calm(world: &World) -> bool {
+pub fn is_healthy(world: &World) -> bool {
     let up = active_set(world);
     let options = world.options();
     let known = |server: &&Server| !server.node.configuration().all_voters().is_empty();

@@ -1,6 +1,6 @@
 //! Checks that an undisturbed leadership transfer (D3.10) ends with its target as the leader.
 
-use super::observer::{ObservedEvent, ObservedHistory, active, active_set, is_calm};
+use super::observer::{ObservedEvent, ObservedHistory, active, active_set, is_healthy};
 use wavetank::raft::{MessageBody, RoleName, ServerId, Term, Timer, quorum};
 use wavetank::sim::{Action, DropReason, Event, EventKind, PacketContent, Server, SimOptions, World};
 
@@ -75,7 +75,7 @@ impl PendingTransfer {
         let leads = world.server(self.from).is_some_and(|server| {
             quorum::is_quorum(server.node.configuration(), up) && server.node.is_leader()
         });
-        leads && up.contains(self.to) && !later && !timed_out && is_calm(world)
+        leads && up.contains(self.to) && !later && !timed_out && is_healthy(world)
     }
 
     fn succeeded(&self, event: &Event) -> bool {
@@ -96,7 +96,7 @@ impl PendingTransfer {
             return self.is_clear(world);
         }
         let patience_us = 2 * past.by_slowest_us(world.options().election.max_us);
-        event.at_us < self.accepted_us + patience_us && is_calm(world)
+        event.at_us < self.accepted_us + patience_us && is_healthy(world)
     }
 
     /// Returns whether the transfer is still undisturbed, and so must succeed.

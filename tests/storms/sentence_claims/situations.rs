@@ -118,7 +118,7 @@ fn what_a_situation_calls_impossible_does_not_happen() {
 }
 
 #[test]
-fn a_leader_whose_heartbeats_arrive_is_said_not_to_hear() {
+fn a_leader_whose_heartbeats_arrive_is_reported_not_to_hear() {
     let mut run = Run::new(&Setup::new(3, 8)).unwrap();
     run.run_until(1_000_000);
     let leader = run.world().leader().unwrap().node.id();

@@ -50,7 +50,7 @@ impl ClaimContext<'_> {
     }
 
     /// The messages that a server sent in this event, or that wait for its disk since.
-    fn said(&self, id: ServerId) -> Vec<&Message> {
+    fn messages_from(&self, id: ServerId) -> Vec<&Message> {
         let packets = self.event.sent.iter().filter_map(|name| self.world.network().packet(*name));
         let sent = packets.filter_map(|packet| match &packet.content {
             PacketContent::Raft(message) if message.from == id => Some(message),
@@ -118,8 +118,8 @@ pub fn verify_claim(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult
                             )
                     )
             };
-            ensure(moment.said(follower).iter().any(answer), || {
-                format!("it says {:?}", moment.said(follower))
+            ensure(moment.messages_from(follower).iter().any(answer), || {
+                format!("it says {:?}", moment.messages_from(follower))
             })
         }
         SentenceClaim::Entries { server, from, to, fate } => entries(moment, server, (from, to), fate),
@@ -303,7 +303,7 @@ fn is_because(moment: &ClaimContext, server: ServerId, because: RoleChangeCause)
             (RoleName::PreCandidate, RoleName::Candidate) => arrived.is_some(),
             _ => false,
         },
-        RoleChangeCause::Voted { candidate } => moment.said(server).iter().any(|message| {
+        RoleChangeCause::Voted { candidate } => moment.messages_from(server).iter().any(|message| {
             message.to == candidate
                 && matches!(message.body, MessageBody::RequestVoteReply { granted: true, .. })
         }),
@@ -329,7 +329,7 @@ fn vote(
     candidate: ServerId,
     answer: (Term, bool, bool),
 ) -> ClaimResult {
-    let said = moment.said(voter);
+    let said = moment.messages_from(voter);
     let answers =
         said.iter().filter(|message| message.to == candidate).filter_map(|message| match message.body {
             MessageBody::RequestVoteReply { asked, granted } => Some((asked, granted, false)),

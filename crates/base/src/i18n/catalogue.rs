@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn arguments_stand_in_their_places() {
+    fn arguments_fill_their_placeholders() {
         let args = [
             ("who", TextArgument::from("S1")),
             ("n", TextArgument::from(1234_u64)),

@@ -70,7 +70,7 @@ mod tests {
     use crate::sim::Setup;
     use crate::timeline::{Run, StartState};
 
-    fn told(passes: impl Fn(&EventSentence) -> bool) -> (Run, String) {
+    fn export_text(passes: impl Fn(&EventSentence) -> bool) -> (Run, String) {
         let mut run = Run::from_start(&Setup::new(3, 7), StartState::Empty).unwrap();
         run.run_until(700_000);
         let mut text = Vec::new();
@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn every_event_is_a_line_with_its_time_and_the_sentence_of_the_feed() {
-        let (run, text) = told(|_| true);
+        let (run, text) = export_text(|_| true);
         let lines: Vec<&str> = text.lines().skip(2).collect();
         assert_eq!(lines.len() as u64, run.world().events());
         assert!(text.starts_with("Wavetank: 3 servers, seed 7, from the start to 700 ms.\n\n"), "{text}");
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn what_does_not_pass_is_left_out() {
-        let (run, text) = told(|sentence| sentence.kind == EventCategory::Election);
+        let (run, text) = export_text(|sentence| sentence.kind == EventCategory::Election);
         let lines = text.lines().skip(2).count() as u64;
         assert!(0 < lines && lines < run.world().events());
         assert!(text.contains("becomes a candidate"));

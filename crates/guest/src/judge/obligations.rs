@@ -70,7 +70,9 @@ impl StepJudge<'_> {
         for mail in self.step.sent() {
             match mail.message.body {
                 MessageBody::RequestVote { .. } => _ = self.observed.term.asked.insert(mail.message.to),
-                MessageBody::AppendEntries { .. } => _ = self.observed.term.sent_append.insert(mail.message.to),
+                MessageBody::AppendEntries { .. } => {
+                    _ = self.observed.term.sent_append.insert(mail.message.to)
+                }
                 _ => {}
             }
         }

@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn lessons_are_told_from_logs_and_runs() {
+    fn lessons_are_distinguished_from_logs_and_runs() {
         assert!(is_lesson("Votes.MD", "anything"));
         assert!(is_lesson("votes.txt", "# Votes\nminutes: 5\n"));
         assert!(!is_lesson("etcd.log", "# a comment\nraft: became follower\n"));

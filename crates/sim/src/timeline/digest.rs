@@ -52,7 +52,7 @@ pub fn digest_event(digest: &mut Digest, event: &Event) {
     }
 
     if let Some(change) = &event.change {
-        digest_brief(digest, &change.after);
+        digest_summary(digest, &change.after);
     }
 }
 
@@ -205,7 +205,7 @@ fn digest_entry(digest: &mut Digest, entry: &Entry) {
     }
 }
 
-fn digest_brief(digest: &mut Digest, brief: &ServerSummary) {
+fn digest_summary(digest: &mut Digest, brief: &ServerSummary) {
     let role = match brief.role {
         RoleName::Follower => 0,
         RoleName::Candidate => 1,

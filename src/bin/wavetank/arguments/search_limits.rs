@@ -68,7 +68,7 @@ impl SearchLimitArgs {
     }
 
     /// The granularity of the search's steps.
-    pub fn grain(&self) -> Step {
+    pub fn granularity(&self) -> Step {
         match self.grain {
             GranularityArg::Gesture => Step::Gesture,
             GranularityArg::Message => Step::Message,

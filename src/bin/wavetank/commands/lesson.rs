@@ -87,7 +87,7 @@ fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
     };
 
     let mut output = format!("par: {}\n", steps.len());
-    replay_and_describe(start, &[], limits.grain(), steps, &mut output)?;
+    replay_and_describe(start, &[], limits.granularity(), steps, &mut output)?;
     print_report(&output)?;
     Ok(CliOutcome::Success)
 }

@@ -80,8 +80,9 @@ pub fn reach(mut arguments: ReachArgs) -> CliResult {
     }
 
     let crashes = crashed(&known.state).count();
-    let may_construct =
-        !arguments.shortest && rules == Rules::ALL_ON && arguments.limits.grain() == Granularity::Gesture;
+    let may_construct = !arguments.shortest
+        && rules == Rules::ALL_ON
+        && arguments.limits.granularity() == Granularity::Gesture;
     if let Some(steps) = known.steps.as_ref().filter(|_| may_construct) {
         let output = match steps.len() + crashes {
             0 => "This is the state of servers that have never run.\n".into(),
@@ -123,7 +124,8 @@ fn configure_search(arguments: &ReachArgs, states: &[ServerShorthand]) -> Result
     }
 
     let limits = &arguments.limits;
-    let search = limits.apply(SearchConfig { rules: limits.rules(), ..search_for(states, limits.grain())? });
+    let search =
+        limits.apply(SearchConfig { rules: limits.rules(), ..search_for(states, limits.granularity())? });
     let bounds = search.bounds;
     if bounds.term_max < term || bounds.log_max < log {
         return Err(format!(

@@ -134,7 +134,7 @@ fn load_start(arguments: &SearchArgs) -> Result<Run, CliError> {
 
 /// Builds the search's configuration from the arguments and the start state.
 fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig, CliError> {
-    let grain = arguments.limits.grain();
+    let grain = arguments.limits.granularity();
     let servers = start.world().servers();
     let leaders = start.checker().leaders().map(|(term, _)| term.0);
     let term = servers.iter().map(|server| server.node.term().0).chain(leaders).max().unwrap_or(0);

@@ -187,7 +187,7 @@ mod tests {
     use crate::learn::lesson::parse;
 
     #[test]
-    fn an_overwrite_is_told_rather_than_the_replies_after_it() {
+    fn an_overwrite_is_described_rather_than_the_replies_after_it() {
         let start =
             "S1:L3 13 c1 / S2:F3 13 c1 / S3:F3 12 c1\nmanual\nexchange S1 S3\nexchange S1 S3\nexchange S1 S2";
         let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();

@@ -68,7 +68,7 @@ mod tests {
     use crate::timeline::Run;
 
     #[test]
-    fn raft_keeps_its_promises_in_every_sea_and_goes_on() {
+    fn raft_keeps_its_properties_in_every_fault_preset_and_goes_on() {
         for (name, opens) in all() {
             let ExampleSource::FaultPreset(sea, every_ms) = opens else { continue };
             assert_eq!(sea.name, *name);

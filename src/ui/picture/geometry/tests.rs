@@ -44,7 +44,7 @@ fn partitions(servers: u8) -> impl Iterator<Item = (ServerSet, RecordedCuts)> {
     })
 }
 
-fn assert_on_the_stage_and_apart(geometry: ClusterGeometry, places: &ClusterPositions) {
+fn assert_inside_the_view_and_apart(geometry: ClusterGeometry, places: &ClusterPositions) {
     for (n, at) in places.servers.iter().enumerate() {
         let across = SIDE_MARGIN - 0.5..=geometry.width - SIDE_MARGIN + 0.5;
         let down = TOP_MARGIN - 0.5..=geometry.height - BOTTOM_MARGIN + 0.5;
@@ -58,9 +58,9 @@ fn assert_on_the_stage_and_apart(geometry: ClusterGeometry, places: &ClusterPosi
 }
 
 #[test]
-fn servers_stand_on_the_stage_and_apart_from_each_other_and_the_client() {
+fn servers_are_inside_the_view_and_apart_from_each_other_and_the_client() {
     for geometry in rings() {
-        assert_on_the_stage_and_apart(
+        assert_inside_the_view_and_apart(
             geometry,
             &geometry.places(&RecordedCuts::default(), &[ClientId::PERSON]),
         );
@@ -72,7 +72,7 @@ fn a_partition_is_one_wall_with_a_side_on_either_hand() {
     for geometry in rings() {
         for (side, cuts) in partitions(geometry.servers) {
             let places = geometry.places(&cuts, &[ClientId::PERSON]);
-            assert_on_the_stage_and_apart(geometry, &places);
+            assert_inside_the_view_and_apart(geometry, &places);
             let [wall] = places.walls[..] else { panic!("{geometry:?} {side:?}: {:?}", places.walls) };
             let is_left = |id: &ServerId| places.servers[id.slot()].x < wall.from.x;
             let all = ServerSet::first(geometry.servers);
@@ -90,7 +90,7 @@ fn sides_that_do_not_fit_stay_in_the_ring() {
 }
 
 #[test]
-fn in_rows_each_server_stands_at_the_head_of_its_log() {
+fn in_rows_each_server_is_at_the_head_of_its_log() {
     let geometry = rows(5, 280.0, 500.0);
     let size = LogRowSize::new(5, 500.0);
     for (_, cuts) in partitions(5) {

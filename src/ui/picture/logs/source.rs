@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_is_told_in_a_few_letters() {
+    fn a_change_is_described_in_a_few_letters() {
         let id = |n| ServerId::new(n).unwrap();
         let three = Configuration::of_first(3);
         let joint = ConfigChange::Joint {

@@ -71,7 +71,7 @@ fn draw_question(
 }
 
 #[derive(PartialEq, Properties)]
-pub struct HandInProps {
+pub struct HandInFormProps {
     /// Whether the form is unfolded.
     #[prop_or_default]
     pub open: bool,
@@ -79,7 +79,7 @@ pub struct HandInProps {
 
 /// Saves the work with a name or ID, for a teacher. It asks before it gives one student's work another's name.
 #[component]
-pub fn HandInForm(props: &HandInProps) -> Html {
+pub fn HandInForm(props: &HandInFormProps) -> Html {
     let page = use_page();
     let other_name = use_state(|| None::<String>);
     let name = students::given_name(&page, page.student);

@@ -173,14 +173,14 @@ fn ToolTargets(&ToolTargetsProps { act }: &ToolTargetsProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct ControlProps {
+struct ControlInputProps {
     control: LessonControl,
     is_over: bool,
 }
 
 /// A button or a slider of the lesson's own.
 #[component]
-fn ControlInput(ControlProps { control, is_over }: &ControlProps) -> Html {
+fn ControlInput(ControlInputProps { control, is_over }: &ControlInputProps) -> Html {
     let (run_store, value) = (use_run_store(), use_state(|| control.first_value()));
     let why_not = use_view_of(run_store.clone(), control.clone(), |run_store, control| {
         control.range.is_none().then(|| source::actions(run_store, control, 0).err().map(sentence)).flatten()

@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_preset_comes_first_wherever_it_stands() {
+    fn a_preset_comes_first_in_any_position() {
         let wanted = parse("?heartbeat=20&preset=raftscope");
         assert_eq!(wanted.setup.options, SimOptions { heartbeat_us: 20_000, ..SimOptions::raftscope() });
     }

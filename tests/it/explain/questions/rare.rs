@@ -15,7 +15,7 @@ fn says(run: &Run, question: RunQuestion, part: &str) {
 fn a_single_voter_has_one_vote() {
     let mut run = by_hand("S1:F1", &[]);
     says(&run, RunQuestion::Server(ServerQuestion::WINS, s(1)), "with the vote of S1.");
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     says(
         &run,
         RunQuestion::Server(ServerQuestion::ELECTED, s(1)),
@@ -35,7 +35,7 @@ fn a_joint_configuration_needs_two_majorities() {
     let mut stuck = run.clone();
     (3..=5).for_each(|server| act(&mut stuck, Action::Crash { server: s(server) }));
     says(&stuck, RunQuestion::Progress, both);
-    stand(&mut run, 2);
+    start_election(&mut run, 2);
     says(&run, RunQuestion::Server(ServerQuestion::LEADS, s(2)), both);
     says(&run, RunQuestion::Term(Term(2)), both);
     for voter in [3, 4] {
@@ -78,7 +78,7 @@ fn what_endangers_a_committed_entry_is_named() {
 }
 
 #[test]
-fn a_timer_that_a_message_reset_for_an_election_is_not_said_to_be_a_followers() {
+fn a_timer_that_a_message_reset_for_an_election_is_not_reported_to_be_a_followers() {
     let mut transferred = elected(SimOptions::default());
     let to = s(leader(&transferred) % 3 + 1);
     act(&mut transferred, Action::Transfer { to, at: None });
@@ -113,7 +113,7 @@ fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
 }
 
 #[test]
-fn an_outdated_leader_is_not_said_to_delete_an_entry_of_a_later_term() {
+fn an_outdated_leader_is_not_reported_to_delete_an_entry_of_a_later_term() {
     let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
     says(&run, RunQuestion::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
 }
@@ -133,7 +133,7 @@ fn an_entry_that_a_crash_loses_is_not_put_down_to_a_rule() {
 fn a_timer_that_a_refused_vote_reset_says_so() {
     let mut run =
         state_with(&without(&Setup::new(3, 1), &[Rule::VoteTimerOnlyOnGrant]), "S1:F1 / S2:F1 1 / S3:F1 1");
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     run_for(&mut run, 25);
     let timer = run.world().server(s(2)).unwrap().timer(Timer::Election).unwrap();
     assert_eq!(reset_by(&run, s(2), &timer), ("refused", Some(s(1))));
@@ -150,9 +150,9 @@ fn a_server_that_is_no_voter_is_not_asked_why_it_started_an_election() {
 }
 
 #[test]
-fn a_candidate_whose_request_is_in_flight_is_not_said_never_to_have_asked() {
+fn a_candidate_whose_request_is_in_flight_is_not_reported_never_to_have_asked() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     let vote = RunQuestion::Vote { voter: s(2), candidate: s(1) };
     says(&run, vote, "S2 has not received a vote request from S1");
 }
@@ -172,7 +172,7 @@ fn entries_that_a_snapshot_discards_are_lost() {
 }
 
 #[test]
-fn an_entry_that_is_deleted_and_written_again_is_not_said_to_conflict() {
+fn an_entry_that_is_deleted_and_written_again_is_not_reported_to_conflict() {
     let mut run = by_hand("S1:L1 1 / S2:F1 1 / S3:F1 1", &[Rule::TruncateOnlyOnConflict]);
     act(&mut run, Action::Mislead { leader: s(1), follower: s(2), next: Index(1) });
     exchange(&mut run, 1, 2);
@@ -244,8 +244,8 @@ fn an_entry_that_was_committed_without_a_rule_is_not_safe_once_the_rule_is_on_ag
 #[test]
 fn a_term_whose_winner_has_crashed_had_no_split_vote() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     deliver(&mut run, 1, 3);
     deliver(&mut run, 3, 1);
     assert_eq!(run.checker().leader_of(Term(2)), Some(s(1)));
@@ -254,9 +254,9 @@ fn a_term_whose_winner_has_crashed_had_no_split_vote() {
 }
 
 #[test]
-fn a_timer_that_a_vote_reset_at_time_0_is_not_said_to_run_since_the_start() {
+fn a_timer_that_a_vote_reset_at_time_0_is_not_reported_to_run_since_the_start() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     let reset = |id| {
         let timer = run.world().server(s(id)).and_then(|server| server.timer(Timer::Election));
@@ -269,15 +269,15 @@ fn a_timer_that_a_vote_reset_at_time_0_is_not_said_to_run_since_the_start() {
 fn votes_are_split_although_a_crashed_server_has_not_voted() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
     act(&mut run, Action::Crash { server: s(3) });
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     assert_eq!(wavetank::questions::split_vote(&run), Some(Term(2)));
     act(&mut run, Action::Crash { server: s(2) });
     assert_eq!(wavetank::questions::split_vote(&run), None, "no majority runs");
 }
 
 #[test]
-fn the_entry_of_a_deposed_leader_is_said_to_have_too_few_copies() {
+fn the_entry_of_a_deposed_leader_is_reported_to_have_too_few_copies() {
     let run = by_hand("S1:L1 1 / S2:F1 1 / S3:L2 / S4:F2 / S5:F2", &[]);
     says(
         &run,

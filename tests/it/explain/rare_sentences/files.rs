@@ -52,7 +52,7 @@ fn a_history_that_cannot_be_read_says_why() {
     check(cases.map(|(text, fragment)| (error(history::read(text)), fragment)));
 }
 
-fn account(text: &str) -> ClusterLog {
+fn import_log(text: &str) -> ClusterLog {
     let mut intake = StreamReader::new("file");
     intake.take(text.as_bytes()).unwrap();
     merge_files(vec![intake.finish().unwrap()]).remove(0)
@@ -66,7 +66,7 @@ fn verdicts(account: &ClusterLog) -> String {
 fn rare_lines_of_an_etcd_log_are_understood() {
     let etcd = |messages: &[&str]| {
         let head = r#""level":"info","ts":"2026-12-22T18:30:59.243Z","logger":"raft","caller":"etcdserver/zap_raft.go:77""#;
-        account(&lines(messages.iter().map(|message| format!(r#"{{{head},"msg":"{message}"}}"#))))
+        import_log(&lines(messages.iter().map(|message| format!(r#"{{{head},"msg":"{message}"}}"#))))
     };
     let log = etcd(&[
         "a1 [logterm: 2, index: 5, vote: 0] cast MsgVote for b2 [logterm: 1, index: 4] at term 3",
@@ -85,7 +85,7 @@ fn rare_lines_of_an_etcd_log_are_understood() {
 
 #[test]
 fn an_unknown_ovsdb_record_is_reported() {
-    let file = account(include_str!("../../../rare_sentences/unknown_record.db"));
+    let file = import_log(include_str!("../../../rare_sentences/unknown_record.db"));
     check([(lines(file.files[0].damage.iter().map(|damage| &damage.what)), "of an unknown kind")]);
 }
 
@@ -94,7 +94,7 @@ fn a_trace_in_which_a_committed_entry_vanishes_is_a_violation() {
     let state = |log: Value| json!({"currentTerm": {"a": 1}, "state": {"a": "Follower"}, "votedFor": {"a": "Nil"}, "commitIndex": {"a": 1}, "log": {"a": log}});
     let states = [state(json!([{"term": 1, "value": "x"}])), state(json!([]))];
     let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": states});
-    check([(verdicts(&account(&trace.to_string())), "a deleted its committed entry 1.")]);
+    check([(verdicts(&import_log(&trace.to_string())), "a deleted its committed entry 1.")]);
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn different_committed_entries_may_have_the_same_term() {
     let log = json!({"a": [{"term": 1, "value": "x"}], "b": [{"term": 1, "value": "y"}]});
     let state = json!({"currentTerm": both(json!(1)), "state": both(json!("Follower")), "votedFor": both(json!("Nil")), "commitIndex": both(json!(1)), "log": log});
     let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": [state]});
-    check([(verdicts(&account(&trace.to_string())), "committed a different entry of the same term.")]);
+    check([(verdicts(&import_log(&trace.to_string())), "committed a different entry of the same term.")]);
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn lesson(body: &str) -> String {
 const TASK: &str = "goal: A :: term(S1) = 1\nhint: A.\n```solution\ntimeout S1\n```\n";
 
 #[test]
-fn the_flaws_of_a_lesson_are_named() {
+fn the_errors_of_a_lesson_are_named() {
     let cases = [
         ("", "The par is 2, but the first solution takes 1 gesture."),
         ("goal: B :: leaders = 0", "reached before the student has done anything"),

@@ -76,7 +76,7 @@ fn compare(start: &Run, run: &Run) -> String {
 }
 
 /// Plays one paragraph of `runs.txt`, and pairs each expected fragment with the actual output.
-fn story(paragraph: &str) -> Vec<(String, &str)> {
+fn play_paragraph(paragraph: &str) -> Vec<(String, &str)> {
     let mut steps = paragraph.lines().filter(|line| !line.starts_with('#'));
     let Some(start) = steps.next().map(open) else { return Vec::new() };
     let (mut run, mut shell, mut said, mut cases) =
@@ -105,7 +105,7 @@ fn story(paragraph: &str) -> Vec<(String, &str)> {
 
 #[test]
 fn scripted_runs_say_what_the_table_expects() {
-    check(read("tests/rare_sentences/runs.txt").split("\n\n").flat_map(story));
+    check(read("tests/rare_sentences/runs.txt").split("\n\n").flat_map(play_paragraph));
 }
 
 #[test]

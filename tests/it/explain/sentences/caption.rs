@@ -2,7 +2,7 @@
 //! election is one item.
 
 use super::extensions::{THREE, act, change, later, set};
-use super::{by_hand, deliver, put, s, settle, stand};
+use super::{by_hand, deliver, put, s, settle, start_election};
 use std::collections::BTreeSet;
 use wavetank::explain::{
     LatestHeadline, TraceContext, election_of, fold_elections, headline, is_key_event, is_repeated_refusal,
@@ -29,7 +29,7 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
 }
 
 /// Returns the groups of key events, each with its size.
-fn story(run: &Run) -> Vec<(String, usize)> {
+fn key_event_groups(run: &Run) -> Vec<(String, usize)> {
     let scene = TraceContext::of(run);
     let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
     let told: Vec<_> =
@@ -55,7 +55,7 @@ fn propose(run: &mut Run, server: ServerId, key: &str, value: &str) {
 }
 
 #[test]
-fn too_few_running_servers_are_the_news_unless_a_rule_is_off() {
+fn too_few_running_servers_are_the_headline_unless_a_rule_is_off() {
     let mut run = led();
     act(&mut run, Action::Crash { server: s(3) });
     act(&mut run, Action::Crash { server: s(4) });
@@ -147,7 +147,7 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
 }
 
 #[test]
-fn a_client_that_waits_for_a_crashed_server_is_the_news_until_it_retries() {
+fn a_client_that_waits_for_a_crashed_server_is_the_headline_until_it_retries() {
     let mut run = led();
     act(&mut run, put("x", "1"));
     later(&mut run, 300);
@@ -166,8 +166,8 @@ fn a_client_that_waits_for_a_crashed_server_is_the_news_until_it_retries() {
 #[test]
 fn a_violation_names_its_property_first() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[Rule::QuorumOfAll]);
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     let violated = RunHeadline::of_violation(&run.violations()[0]);
     assert_eq!(violated.text, "Election Safety is violated");
     assert!(violated.detail.starts_with("Term 2 has two leaders"), "{violated:?}");
@@ -185,18 +185,19 @@ fn the_disk_is_mentioned_only_if_it_is_slow_or_stalled() {
         let mut run = led();
         act(&mut run, action);
         act(&mut run, Action::Fire { server: s(2), timer: Timer::Election });
-        let text = super::said(&run, run.events().back().unwrap());
+        let text = super::event_text(&run, run.events().back().unwrap());
         assert_eq!(text.contains("disk"), mentioned, "{text}");
     }
 }
 
 #[test]
-fn the_story_has_one_item_for_each_election() {
+fn the_key_events_have_one_item_for_each_election() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    let elections =
-        |run: &Run| -> Vec<_> { story(run).into_iter().filter(|(text, _)| text.contains("term")).collect() };
-    stand(&mut run, 1);
-    stand(&mut run, 2);
+    let elections = |run: &Run| -> Vec<_> {
+        key_event_groups(run).into_iter().filter(|(text, _)| text.contains("term")).collect()
+    };
+    start_election(&mut run, 1);
+    start_election(&mut run, 2);
     deliver(&mut run, 1, 2);
     assert_eq!(elections(&run), [("S1 and S2 compete to lead term 2".into(), 3)]);
     for (from, to) in [(1, 3), (3, 1), (2, 3), (1, 2)] {
@@ -241,13 +242,13 @@ fn shown_in_ordinary_run(seed: u64) -> Vec<(String, bool)> {
             act(&mut run, put(["x", "y"][dice as usize / 64 % 2], &(round + 1).to_string()));
         }
     }
-    shown.extend(story(&run).into_iter().map(|(text, _)| (text, false)));
+    shown.extend(key_event_groups(&run).into_iter().map(|(text, _)| (text, false)));
     shown.retain(|(text, _)| !text.is_empty());
     shown
 }
 
 #[test]
-fn ordinary_runs_are_told_briefly_and_without_sections_arrows_or_you() {
+fn ordinary_runs_are_described_briefly_and_without_sections_arrows_or_you() {
     let shown: BTreeSet<_> = (0..10).flat_map(shown_in_ordinary_run).collect();
     assert!(shown.len() > 200, "{}", shown.len());
     for (text, is_headline) in shown {

@@ -469,7 +469,7 @@ const STORIES: &[SentenceScenario] = &[
 ];
 
 #[test]
-fn little_stories_are_told_word_by_word() {
+fn short_scenarios_give_the_exact_sentences() {
     let mut missing = Vec::new();
     for story in STORIES {
         let servers = story.state.split('/').count() as u8;

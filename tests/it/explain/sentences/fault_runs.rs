@@ -2,7 +2,7 @@
 //! beyond Figure 2.
 
 use super::extensions::{THREE, act, change, later, put, set};
-use super::{begins_in_capitals, plain, s, said};
+use super::{begins_in_capitals, event_text, plain, s};
 use crate::common::seeds;
 use std::collections::BTreeSet;
 use wavetank::explain::{
@@ -50,7 +50,7 @@ const SORTS: &str = "Election Heartbeat Quorum Stickiness LeaseA LeaseB Transfer
     InstallSnapshotReply TimeoutNow Synced Ticked Response Boot Change Transfer Snapshot Tear SetClock \
     Crash Restart Pause Resume SetOptions Submit";
 
-fn storm(seed: u64, off: Rules) -> Run {
+fn fault_run(seed: u64, off: Rules) -> Run {
     let until_us = 6_000_000;
     let (setup, actions) = chaos::plan_with_extensions(Seed(seed), 0, until_us);
     let mut run = Run::new(&Setup { rules_off: off, ..setup }).unwrap();
@@ -66,7 +66,7 @@ fn storm(seed: u64, off: Rules) -> Run {
 }
 
 fn is_prose(run: &Run) {
-    let texts: BTreeSet<String> = run.events().iter().map(|event| said(run, event)).collect();
+    let texts: BTreeSet<String> = run.events().iter().map(|event| event_text(run, event)).collect();
     for text in texts {
         let partition = text.contains("partition") || text.starts_with("The network splits into ");
         assert!(partition || plain(&text), "{text}");
@@ -102,14 +102,14 @@ fn is_prose(run: &Run) {
 }
 
 #[test]
-fn every_event_of_storms_over_all_of_raft_is_prose() {
+fn every_event_of_fault_runs_over_all_of_raft_is_prose() {
     let mut missing: BTreeSet<&str> =
         SORTS.split_whitespace().chain(["Change refused", "Request by Lease"]).collect();
     for seed in 0..60 {
         if seed >= seeds(60) && missing.is_empty() {
             break;
         }
-        let run = storm(seed, Rules::ALL_ON);
+        let run = fault_run(seed, Rules::ALL_ON);
         is_prose(&run);
         for event in run.events() {
             missing.remove(sort(&event.what).as_str());
@@ -121,10 +121,10 @@ fn every_event_of_storms_over_all_of_raft_is_prose() {
 #[test]
 fn with_any_rule_off_every_event_is_still_prose() {
     for (seed, &rule) in (1000..).zip(Rule::ALL) {
-        is_prose(&storm(seed, Rules::without(&[rule])));
+        is_prose(&fault_run(seed, Rules::without(&[rule])));
     }
     let most = Rules::without(Rule::ALL);
-    is_prose(&storm(7, most));
+    is_prose(&fault_run(7, most));
 }
 
 /// Values as the core hands them to each rule.

@@ -13,7 +13,7 @@ use wavetank::sim::{Action, ClientId, Event, EventId, EventKind, LinkOptions, Se
 use wavetank::timeline::Run;
 
 /// Returns the sentences of a run's key events, and those of the others.
-fn told(run: &Run) -> (Vec<String>, Vec<String>) {
+fn partition_sentences(run: &Run) -> (Vec<String>, Vec<String>) {
     let (story, rest): (Vec<EventSentence>, Vec<EventSentence>) =
         sentences(run).into_iter().partition(is_key_event);
     let texts = |sentences: Vec<EventSentence>| sentences.iter().map(ToString::to_string).collect();
@@ -39,9 +39,9 @@ fn plain_run() -> (Run, ServerId) {
 }
 
 #[test]
-fn elections_commits_and_crashes_are_the_story_of_a_run() {
+fn elections_commits_and_crashes_are_the_key_events_of_a_run() {
     let (run, first) = plain_run();
-    let (story, _) = told(&run);
+    let (story, _) = partition_sentences(&run);
     for expected in [
         format!("{first} times out and becomes a candidate in term 1"),
         format!("{first} becomes leader in term 1"),
@@ -55,9 +55,9 @@ fn elections_commits_and_crashes_are_the_story_of_a_run() {
 }
 
 #[test]
-fn heartbeats_single_votes_acknowledgements_and_writes_are_not_the_story() {
+fn heartbeats_single_votes_acknowledgements_and_writes_are_not_key_events() {
     let (run, first) = plain_run();
-    let (story, rest) = told(&run);
+    let (story, rest) = partition_sentences(&run);
     for expected in [
         format!("{first} sends heartbeats"),
         format!("resets its election timer on {first}'s heartbeat"),
@@ -147,7 +147,7 @@ fn whatever_you_do_and_every_fault_matters() {
 }
 
 #[test]
-fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_are_not_the_story() {
+fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_are_not_key_events() {
     let options = SimOptions { workload_every_us: 100_000, ..SimOptions::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 7) }).unwrap();
     run.run_until(600_000);
@@ -165,14 +165,14 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
 
 /// Asserts that exactly these key events mention a request.
 fn assert_steps(run: &Run, request: &str, expected: &[&str]) {
-    let story = told(run).0;
+    let story = partition_sentences(run).0;
     let steps: Vec<&String> = story.iter().filter(|line| line.contains(request)).collect();
     let fit = steps.iter().zip(expected).all(|(line, part)| line.contains(part));
     assert!(fit && steps.len() == expected.len(), "{steps:#?}");
 }
 
 #[test]
-fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are_not() {
+fn a_submitted_write_is_described_from_request_to_reply_and_those_of_the_workload_are_not() {
     // The second client also sends the workload's requests.
     for client in [ClientId::PERSON, ClientId::SECOND] {
         let options = SimOptions { workload_every_us: 300_000, ..SimOptions::default() };
@@ -190,14 +190,14 @@ fn a_submitted_write_is_told_from_request_to_reply_and_those_of_the_workload_are
         run.run_until(2_000_000);
         assert_steps(&run, "x = 1", &[" sends ", " redirects ", " appends ", " commits ", " tells "]);
         // For a write of the workload, only the commit is a key event.
-        let (story, rest) = told(&run);
+        let (story, rest) = partition_sentences(&run);
         assert!(story.iter().all(|line| !line.contains(" k") || line.contains(" commits k")), "{story:#?}");
         assert!(rest.iter().any(|line| line.contains("appends k")));
     }
 }
 
 #[test]
-fn a_commit_is_news_even_if_its_entries_were_appended_long_before() {
+fn a_commit_is_the_headline_even_if_its_entries_were_appended_long_before() {
     let link =
         LinkOptions { latency: TimerRange { min_us: 450_000, max_us: 550_000 }, ..LinkOptions::default() };
     let election = TimerRange { min_us: 3_000_000, max_us: 6_000_000 };
@@ -214,7 +214,7 @@ fn a_commit_is_news_even_if_its_entries_were_appended_long_before() {
 }
 
 #[test]
-fn a_request_to_a_crashed_server_is_told_as_lost_and_is_the_headline_until_the_client_retries() {
+fn a_request_to_a_crashed_server_is_reported_as_lost_and_is_the_headline_until_the_client_retries() {
     let (mut run, first) = plain_run();
     let sent = run.act(put("x", "2")).unwrap();
     run.run_until(2_050_000);
@@ -228,13 +228,14 @@ fn a_request_to_a_crashed_server_is_told_as_lost_and_is_the_headline_until_the_c
 #[test]
 fn a_client_that_asks_again_matters_and_one_that_asks_does_not() {
     let (mut run, first) = plain_run();
-    let again = |run: &Run| told(run).0.iter().filter(|line| line.contains(" retries ")).count();
+    let again =
+        |run: &Run| partition_sentences(run).0.iter().filter(|line| line.contains(" retries ")).count();
     assert_eq!(again(&run), 0);
     // The client still targets the crashed leader.
     assert_eq!(run.world().clients()[0].target, first);
     run.act(put("x", "2")).unwrap();
     run.run_until(6_000_000);
-    assert_eq!(again(&run), 1, "{:#?}", told(&run));
+    assert_eq!(again(&run), 1, "{:#?}", partition_sentences(&run));
 }
 
 #[test]
@@ -258,21 +259,21 @@ fn a_refused_vote_matters_and_is_the_headline_until_the_election_is_won() {
 }
 
 #[test]
-fn the_story_names_a_split_vote_once_when_the_next_election_starts() {
+fn the_key_events_name_a_split_vote_once_when_the_next_election_starts() {
     let named = |run: &Run| -> Vec<String> {
-        told(run).0.into_iter().filter(|line| line.contains("split vote")).collect()
+        partition_sentences(run).0.into_iter().filter(|line| line.contains("split vote")).collect()
     };
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
     run.act(Action::Crash { server: s(3) }).unwrap();
     // S1 leaves term 2 while it can still win. Then S1 and S2 share the votes of term 3.
     for server in [1, 1, 2, 2] {
-        super::stand(&mut run, server);
+        super::start_election(&mut run, server);
     }
     assert_eq!(named(&run), [""; 0]);
     assert_eq!(split_vote(&run), Some(Term(3)));
-    super::stand(&mut run, 2);
-    super::stand(&mut run, 1);
-    let [line] = &named(&run)[..] else { panic!("{:#?}", told(&run).0) };
+    super::start_election(&mut run, 2);
+    super::start_election(&mut run, 1);
+    let [line] = &named(&run)[..] else { panic!("{:#?}", partition_sentences(&run).0) };
     assert!(line.starts_with("S2 times out"), "{line}");
     assert!(line.contains("Term 3 ended in a split vote"), "{line}");
 }
@@ -289,7 +290,7 @@ fn a_split_vote_is_named_although_a_server_crashed_long_ago() {
     run.run_until(60_100_000);
     let term = split_vote(&run).expect("each has voted for itself");
     fire(&mut run, 1);
-    let last = told(&run).0.pop().unwrap();
+    let last = partition_sentences(&run).0.pop().unwrap();
     assert!(last.contains(&format!("Term {} ended in a split vote", term.0)), "{last}");
 }
 
@@ -303,14 +304,14 @@ fn a_refusal_is_repeated_only_by_the_same_voter_for_the_same_candidate_and_term(
         assert!(sentence(event, TraceContext::of(run)).to_string().contains("refuses to vote"));
         is_repeated_refusal(event, TraceContext::of(run))
     };
-    super::stand(&mut run, 1);
-    super::stand(&mut run, 4);
+    super::start_election(&mut run, 1);
+    super::start_election(&mut run, 4);
     assert!(!repeats(&mut run, 1, 2));
     run.act(Action::Send { from: s(1), to: s(2), empty: false }).unwrap();
     assert!(repeats(&mut run, 1, 2));
     assert!(!repeats(&mut run, 1, 3), "another voter");
     assert!(!repeats(&mut run, 4, 2), "another candidate");
-    super::stand(&mut run, 1);
+    super::start_election(&mut run, 1);
     assert!(!repeats(&mut run, 1, 2), "another term");
 }
 
@@ -341,7 +342,7 @@ fn a_change_of_options_names_those_that_changed_and_their_values() {
     let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(3, 7) }).unwrap();
     let mut set = |options: &SimOptions| {
         run.act(Action::SetOptions { options: options.clone().into() }).unwrap();
-        told(&run).0.pop().unwrap()
+        partition_sentences(&run).0.pop().unwrap()
     };
     (options.link.latency.max_us, options.link.loss_ppm, options.link.duplicate_ppm) =
         (80_000, 125_000, 1000);

@@ -1,7 +1,7 @@
 //! Regression tests for false sentences: with rules off, with duplicate or late messages, and for leaders
 //! that step down in unusual ways.
 
-use super::{by_hand, deciding, deliver, guard_of, s, said, settle, stand};
+use super::{by_hand, deciding, deliver, event_text, guard_of, s, settle, start_election};
 use wavetank::explain::describe_guard;
 use wavetank::raft::{Rule, Timer};
 use wavetank::sim::{Action, EventKind};
@@ -12,7 +12,7 @@ fn delivered(run: &Run, to: u8) -> Vec<String> {
     let events = run.events().iter().filter(|event| event.server == Some(s(to)));
     events
         .filter(|event| matches!(event.what, EventKind::Delivered { .. }))
-        .map(|event| said(run, event))
+        .map(|event| event_text(run, event))
         .collect()
 }
 
@@ -65,9 +65,9 @@ fn a_heartbeat_whose_check_is_skipped_is_taken_and_not_refused() {
 #[test]
 fn a_vote_for_an_older_term_is_named_among_those_that_are_counted() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[Rule::DropStaleReplies]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
     let expected = "S1 becomes leader in term 3. It was elected by 2 of 3 servers: S1 and S2. This count includes S2, which voted in an older term. A rule is off here: ";
@@ -77,7 +77,7 @@ fn a_vote_for_an_older_term_is_named_among_those_that_are_counted() {
 #[test]
 fn votes_that_are_counted_twice_are_no_majority() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[Rule::CountVotesOnce]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     duplicate(&mut run, 2, 1);
     deliver(&mut run, 2, 1);
@@ -89,10 +89,10 @@ fn votes_that_are_counted_twice_are_no_majority() {
 #[test]
 fn a_majority_of_those_that_have_answered_is_called_that() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[Rule::QuorumOfAll]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     let synced =
         run.events().iter().rev().find(|event| matches!(event.what, EventKind::Synced { .. })).unwrap();
-    let text = said(&run, synced);
+    let text = event_text(&run, synced);
     let expected = "S1 becomes leader in term 2 without a majority. It was elected by only 1 of 3 servers: S1. That is a majority of the servers that have replied: S1. S1 has written its vote for itself in term 2 to disk. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
@@ -101,7 +101,7 @@ fn a_majority_of_those_that_have_answered_is_called_that() {
 fn whoever_takes_a_term_over_was_not_elected_in_it() {
     let two = |order: [u8; 2]| {
         let mut run = by_hand("S1:L2 2 / S2:F2 2 / S3:F2 2", &[Rule::StepDownOnHigherTerm]);
-        stand(&mut run, 2);
+        start_election(&mut run, 2);
         for to in order {
             deliver(&mut run, 2, to);
             deliver(&mut run, to, 2);
@@ -121,7 +121,7 @@ fn whoever_takes_a_term_over_was_not_elected_in_it() {
 #[test]
 fn the_election_timer_that_runs_on_is_explained_in_a_sentence() {
     let mut run = by_hand("S1:F1 1 / S2:F2 12 / S3:F1 1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     let guard = guard_of(deciding(&run, Rule::VoteTimerOnlyOnGrant), Rule::VoteTimerOnlyOnGrant);
     assert_eq!(
@@ -131,9 +131,9 @@ fn the_election_timer_that_runs_on_is_explained_in_a_sentence() {
 }
 
 #[test]
-fn a_log_that_is_taken_for_up_to_date_is_still_said_to_be_behind() {
+fn a_log_that_is_taken_for_up_to_date_is_still_reported_to_be_behind() {
     let mut run = by_hand("S1:F2 1111 / S2:F2 12 / S3:F2 1", &[Rule::LastTermFirst]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     let vote = run.events().iter().rev().find_map(|event| wavetank::explain::why_vote(event)).unwrap();
     assert_eq!(
@@ -141,7 +141,7 @@ fn a_log_that_is_taken_for_up_to_date_is_still_said_to_be_behind() {
         "S2 voted for S1 because the candidate's last entry has term 1 and the voter's has term 2, but the candidate's log \
          is treated as up to date"
     );
-    stand(&mut run, 2);
+    start_election(&mut run, 2);
     deliver(&mut run, 2, 1);
     let vote = run.events().iter().rev().find_map(|event| wavetank::explain::why_vote(event)).unwrap();
     assert!(
@@ -159,13 +159,13 @@ fn who_has_just_started_has_heard_from_no_leader() {
     run.act(Action::SetOptions { options: options.into() }).unwrap();
     run.act(Action::Crash { server: s(2) }).unwrap();
     run.act(Action::Restart { server: s(2) }).unwrap();
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 2);
     let text = last_delivered(&run, 2);
     assert!(text.contains("it has only just started, and a leader may still hold a lease"), "{text}");
     run.act(Action::Fire { server: s(2), timer: Timer::Election }).unwrap();
     settle(&mut run);
-    let text = said(&run, run.events().back().expect("it fires"));
+    let text = event_text(&run, run.events().back().expect("it fires"));
     assert!(
         text.starts_with("S2 times out early. It does not start an election: it has only just started"),
         "{text}"
@@ -178,7 +178,7 @@ fn whoever_is_in_no_group_of_a_partition_is_alone() {
     let said_of = |run: &mut Run, groups: &[&[u8]]| {
         let groups = groups.iter().map(|group| group.iter().map(|&n| s(n)).collect()).collect();
         run.act(Action::Partition { groups }).unwrap();
-        said(run, run.events().back().expect("it was done"))
+        event_text(run, run.events().back().expect("it was done"))
     };
     assert_eq!(said_of(&mut run, &[&[1, 2]]), "The network splits into {S1, S2}, {S3} and {S4}.");
     assert_eq!(
@@ -192,7 +192,7 @@ fn whoever_is_in_no_group_of_a_partition_is_alone() {
 #[test]
 fn a_copy_says_that_it_changes_nothing() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     duplicate(&mut run, 1, 2);
     deliver(&mut run, 1, 2);
     let text = last_delivered(&run, 2);
@@ -205,14 +205,14 @@ fn a_copy_says_that_it_changes_nothing() {
 #[test]
 fn an_old_request_that_is_taken_for_a_current_one_gets_the_vote_of_the_current_term() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F4 1", &[Rule::RefuseStaleVoteRequest]);
-    stand(&mut run, 1);
+    start_election(&mut run, 1);
     deliver(&mut run, 1, 3);
     let text = last_delivered(&run, 3);
     assert!(text.starts_with("S3 votes for S1 in term 4 in response to a request from term 2"), "{text}");
 }
 
 #[test]
-fn what_is_deleted_without_a_conflict_is_not_said_to_conflict() {
+fn what_is_deleted_without_a_conflict_is_not_reported_to_conflict() {
     let mut run = by_hand("S1:L2 12 / S2:F2 122 / S3:F2 1", &[Rule::TruncateOnlyOnConflict]);
     heartbeat(&mut run, 1, 2);
     let text = first_delivered(&run, 2);

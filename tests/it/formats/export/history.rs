@@ -89,7 +89,7 @@ fn contended(seed: u64, off: &[Rule], sessions: bool) -> Recording {
 }
 
 #[test]
-fn a_judge_of_histories_tells_good_runs_from_bad_ones_by_what_is_written() {
+fn a_judge_of_histories_distinguishes_good_runs_from_bad_ones_by_what_is_written() {
     let judge = |off: &[Rule]| {
         let histories = (0..20).map(|seed| history_of(&contended(seed, off, true)));
         let verdicts = histories.map(|history| (history.0.len(), check(&history, STEPS)));

@@ -220,7 +220,7 @@ fn each_server_can_be_rebuilt_from_what_it_wrote() {
 }
 
 #[test]
-fn what_arrives_has_been_sent_and_says_what_it_said_then() {
+fn what_arrives_has_been_sent_and_has_the_same_content() {
     let (mut arrived, mut copies) = (0, 0);
     for recording in recordings() {
         let (lines, ..) = trace_of(recording, super::no_listener());

@@ -122,7 +122,7 @@ fn one_clock_is_below_another_exactly_when_one_event_happened_before_the_other()
 }
 
 #[test]
-fn words_stand_on_one_line() {
+fn words_are_on_one_line() {
     let recording = storms::fault_run(1).recording();
     let mut text = Vec::new();
     replay_into(&recording, &mut ShivizExporter::new(&mut text, |_| "x ← \"a\nb\r\u{0}\"".into())).unwrap();

@@ -163,7 +163,7 @@ fn a_log_survives_a_crash() {
 }
 
 #[test]
-fn a_reply_leaves_after_the_write_that_it_promises() {
+fn a_reply_leaves_after_the_write_that_it_acknowledges() {
     falls(Rule::ReplyAfterFsync, LED, |run| {
         propose(run, 1, "a");
         settle(run);

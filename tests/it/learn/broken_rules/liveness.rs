@@ -40,7 +40,7 @@ fn a_vote_that_is_refused_does_not_restart_the_election_timer() {
         act(run, Action::SetClock { server: s(1), ppm: 1_000_000 });
         submit(run, put("x", "1"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: failed");
+        assert_eq!(client_results(run), "x←1: failed");
     };
     let begin = in_time(with(SimOptions::default()), "S1:F2 1 / S2:F2 12 / S3:F2 12");
     falls_in(Rule::VoteTimerOnlyOnGrant, begin, script);
@@ -55,14 +55,14 @@ fn a_leader_of_an_older_term_does_not_restart_the_election_timer() {
         act(run, Action::Fire { server: s(2), timer: Timer::Election });
         submit(run, put("x", "1"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: unknown");
+        assert_eq!(client_results(run), "x←1: unknown");
     };
     let begin = in_time(with(SimOptions::default()), "S1:L2 22 / S2:F2 2 / S3:F2 22");
     falls_in(Rule::AppendTimerOnlyCurrent, begin, script);
 }
 
 #[test]
-fn nobody_stands_before_a_majority_would_vote_for_it() {
+fn nobody_starts_an_election_before_a_majority_would_vote_for_it() {
     let options = SimOptions { pre_vote: true, link: far(), ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S3 can send but not receive.
@@ -72,7 +72,7 @@ fn nobody_stands_before_a_majority_would_vote_for_it() {
         wait(run, 600);
         submit(run, put("x", "1"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: failed");
+        assert_eq!(client_results(run), "x←1: failed");
         assert!(term(run, 1).0 > 50, "one election after the other");
     };
     falls_in(Rule::PreVote, in_time(with(options), LED), script);
@@ -104,7 +104,7 @@ fn a_leader_that_hears_no_majority_steps_down() {
         act(run, Action::Cut { from: s(3), to: s(1) });
         submit(run, put("x", "1"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: unknown");
+        assert_eq!(client_results(run), "x←1: unknown");
     };
     falls_in(Rule::CheckQuorum, in_time(with(options), LED), script);
 }
@@ -115,7 +115,7 @@ fn a_server_that_was_removed_does_not_disturb_the_others() {
     let four = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2";
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
-        until_told(run, 1000);
+        until_answered(run, 1000);
         // S4 is removed, and does not learn of it.
         act(run, groups("123 4"));
         act(run, Action::Change { change: ConfigChange::Remove(s(4)), at: None });
@@ -125,7 +125,7 @@ fn a_server_that_was_removed_does_not_disturb_the_others() {
         wait(run, 200);
         submit(run, put("x", "2"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: OK, x←2: unknown");
+        assert_eq!(client_results(run), "x←1: OK, x←2: unknown");
         assert!(term(run, 1).0 > 50, "one election after the other");
     };
     falls_in(Rule::Stickiness, in_time(with(options), four), script);
@@ -154,13 +154,13 @@ fn a_new_server_catches_up_before_it_votes() {
     let start = format!("S1:L2 {log} c200 / S2:F2 {log} c200 / S3:x2 {log}");
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
-        until_told(run, 1000);
+        until_answered(run, 1000);
         // S3 is down. Of four voters three have to store an entry, and S4 has nothing yet.
         act(run, Action::Boot { server: s(4) });
         act(run, Action::Change { change: ConfigChange::Add(s(4)), at: None });
         submit(run, put("x", "2"));
         wait(run, 10_000);
-        assert_eq!(told(run), "x←1: OK, x←2: unknown");
+        assert_eq!(client_results(run), "x←1: OK, x←2: unknown");
     };
     falls_in(Rule::LearnersCatchUpFirst, in_time(with(options), &start), script);
 }
@@ -170,7 +170,7 @@ fn a_leader_that_is_removed_leads_until_that_is_committed() {
     let options = SimOptions { noop: true, ..SimOptions::default() };
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
-        until_told(run, 1000);
+        until_answered(run, 1000);
         // S1 is removed, and is switched off as soon as it no longer leads.
         act(run, Action::Change { change: ConfigChange::Remove(s(1)), at: Some(s(1)) });
         wait(run, 60);

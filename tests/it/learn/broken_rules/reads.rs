@@ -18,7 +18,7 @@ fn write_by_hand(run: &mut Run, leader: u8, followers: &[u8]) {
         replicate(run, leader, follower);
     }
     answered(run);
-    assert_eq!(told(run), "x←1: OK", "{}", recent_events(run));
+    assert_eq!(client_results(run), "x←1: OK", "{}", recent_events(run));
     drop_all(run, |_| true);
 }
 
@@ -32,7 +32,7 @@ fn a_read_waits_until_a_majority_has_confirmed_the_leader() {
         ask_of(run, 1, get(), Some(ReadMode::ReadIndex));
         arrives(run);
         answered(run);
-        assert_eq!(told(run), STALE);
+        assert_eq!(client_results(run), STALE);
     };
     falls_in(Rule::ReadConfirmed, by_hand(Setup::new(3, 1), LED), script);
 }
@@ -50,7 +50,7 @@ fn a_read_waits_until_the_leader_has_committed_an_entry_of_its_own_term() {
         // S3 confirms S2's leadership.
         replicate(run, 2, 3);
         answered(run);
-        assert_eq!(told(run), STALE);
+        assert_eq!(client_results(run), STALE);
     };
     falls_in(Rule::ReadAfterOwnTermCommit, by_hand(Setup::new(3, 1), LED), script);
 }
@@ -91,10 +91,10 @@ fn until_votes(run: &mut Run) {
 fn write_and_read(run: &mut Run) {
     until(run, 20, "S3 leads", |run| server(run, 3).node.is_leader());
     ask_of(run, 3, put("x", "1"), None);
-    until_told(run, 20);
+    until_answered(run, 20);
     ask_of(run, 1, get(), Some(ReadMode::Lease));
     wait(run, 10);
-    assert_eq!(told(run), STALE);
+    assert_eq!(client_results(run), STALE);
 }
 
 #[test]

@@ -210,7 +210,7 @@ pub fn answered(run: &mut Run) {
 }
 
 /// Returns the client's requests and results, oldest first: `x←1: OK, x?: 1`.
-pub fn told(run: &Run) -> String {
+pub fn client_results(run: &Run) -> String {
     let say = |FinishedRequest { op, outcome, .. }: &FinishedRequest| match outcome {
         RequestOutcome::Done(output) => format!("{op}: {output}"),
         RequestOutcome::Failed => format!("{op}: failed"),
@@ -221,6 +221,6 @@ pub fn told(run: &Run) -> String {
 
 /// Advances time until the client's request has finished.
 #[track_caller]
-pub fn until_told(run: &mut Run, within_ms: u64) {
+pub fn until_answered(run: &mut Run, within_ms: u64) {
     until(run, within_ms, "the client knows", |run| run.world().clients()[0].call.is_none());
 }

@@ -132,8 +132,8 @@ fn a_command_that_comes_twice_is_applied_once() {
         for message in answers(run) {
             act(run, Action::Drop { message });
         }
-        until_told(run, 2000);
-        assert_eq!(told(run), "x++: 2");
+        until_answered(run, 2000);
+        assert_eq!(client_results(run), "x++: 2");
     };
     falls_in(Rule::Sessions, in_time(sessions(), LED), script);
 }
@@ -143,21 +143,21 @@ fn a_snapshot_carries_the_sessions() {
     let script = |run: &mut Run| {
         act(run, groups("13 2"));
         ask_of(run, 1, increment(), None);
-        until_told(run, 1000);
+        until_answered(run, 1000);
         // S2 gets a snapshot, and after it one more command of the same session.
         act(run, Action::Snapshot { server: s(1) });
         wait(run, 10);
         act(run, Action::Heal);
         until(run, 1000, "S2 has installed it", |run| server(run, 2).node.snapshot().is_some());
         ask_of(run, 1, increment(), None);
-        until_told(run, 1000);
+        until_answered(run, 1000);
         until(run, 1000, "S2 has applied it", |run| server(run, 2).applied == server(run, 1).applied);
         // S1 has acknowledged the command. The new leader S2 skipped it, since it lacks the session.
         crash(run, 1);
         elect(run, 2);
         ask_of(run, 2, get(), None);
-        until_told(run, 2000);
-        assert_eq!(told(run), "x++: 1, x++: 2, x?: 1");
+        until_answered(run, 2000);
+        assert_eq!(client_results(run), "x++: 1, x++: 2, x?: 1");
     };
     falls_in(Rule::SnapshotCarriesSessions, in_time(sessions(), LED), script);
 }

@@ -389,7 +389,7 @@ fn a_pre_candidate_is_shown_as_one() {
 }
 
 #[test]
-fn what_is_wrong_is_told_with_what_to_write() {
+fn what_is_wrong_is_reported_with_what_to_write() {
     for (line, says) in [
         ("add", "Usage: add S6 –"),
         ("remove S1 S2", "Add or remove one server at a time"),

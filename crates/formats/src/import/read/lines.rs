@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parts_stand_where_the_pattern_leaves_room() {
+    fn parts_match_the_placeholders_of_the_pattern() {
         assert_eq!(
             match_pattern("a1 became leader at term 2", "{} became leader at term {}"),
             Some(["a1", "2"])

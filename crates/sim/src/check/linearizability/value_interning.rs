@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn beginnings_of_what_is_looked_for_are_told_apart_and_nothing_else_is() {
+    fn beginnings_of_what_is_looked_for_are_distinguished_and_nothing_else_is() {
         let mut texts = texts(false);
         let all = ["", "a", "ab", "abc", "abd", "1", "12"].map(|text| texts.intern(text.as_bytes()));
         let different: std::collections::BTreeSet<InternedValue> = all.iter().copied().collect();
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn where_there_are_increments_numbers_are_told_apart() {
+    fn where_there_are_increments_numbers_are_distinguished() {
         let mut texts = texts(true);
         for (text, number) in
             [("007", 7), ("+5", 5), ("-3", -3), ("+", 0), ("12", 12), ("x", 0), ("99999999999999999999", 0)]

@@ -268,7 +268,7 @@ mod tests {
         found: Vec<String>,
     }
 
-    fn told(finding: PropertyFinding) -> String {
+    fn violation_text(finding: PropertyFinding) -> String {
         finding.into_violation(Property::Liveness, EventId(0), 0).sentence.to_string()
     }
 
@@ -295,7 +295,7 @@ mod tests {
                 check_followers_commit(&mut self.due, world, leader, court),
                 check_clients_answered(world, leader, court, &seen),
             ];
-            self.found.extend(found.into_iter().flatten().map(told));
+            self.found.extend(found.into_iter().flatten().map(violation_text));
         }
     }
 

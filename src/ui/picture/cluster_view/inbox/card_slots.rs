@@ -144,7 +144,7 @@ mod tests {
     use crate::ui::picture::geometry::ClusterLayout;
 
     #[test]
-    fn in_any_ring_that_gets_inboxes_the_slots_are_on_the_stage_and_cover_nothing() {
+    fn in_any_ring_that_gets_inboxes_the_slots_are_inside_the_view_and_cover_nothing() {
         let sizes = (0..12).flat_map(|wider| (0..8).map(move |higher| (f64::from(wider), f64::from(higher))));
         for (servers, (wider, higher)) in sizes.flat_map(|size| (2..=5).map(move |servers| (servers, size))) {
             let room = PixelSize {

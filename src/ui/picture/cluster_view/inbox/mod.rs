@@ -178,7 +178,7 @@ pub fn Inboxes(props: &InboxesProps) -> Html {
     });
     let listed = use_state(|| None::<(usize, Element)>);
     let root = use_styles();
-    let keep_focus = use_focus_keeper(&root, view.movement.is_some());
+    let keep_focus = use_restored_focus(&root, view.movement.is_some());
     let set_listed = Callback::from(listed.setter());
 
     let context = InboxContext {
@@ -256,7 +256,7 @@ fn draw_opener(
 /// Keeps the keyboard focus in the inboxes when an activated card disappears. It moves to a newly sent
 /// message, or else to any other.
 #[hook]
-fn use_focus_keeper(root: &NodeRef, is_moving: bool) -> Callback<MouseEvent> {
+fn use_restored_focus(root: &NodeRef, is_moving: bool) -> Callback<MouseEvent> {
     let is_wanted = use_mut_ref(|| false);
     use_effect(clone!([root, is_wanted], move || {
         let is_lost = dom::query(":focus:not(.inboxes)").is_none();
