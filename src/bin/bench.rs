@@ -156,8 +156,8 @@ fn bench_event_size(workload: &str, every_us: u64) {
     for event in run.events() {
         bytes += size_of::<Event>() + size_of_val(&event.sent[..]);
         bytes += once(event.guards.as_ptr().cast(), size_of_val(&event.guards[..]));
-        for brief in event.change.iter().flat_map(|change| [&change.before, &change.after]) {
-            bytes += once(Arc::as_ptr(brief).cast(), size_of::<ServerSummary>());
+        for summary in event.change.iter().flat_map(|change| [&change.before, &change.after]) {
+            bytes += once(Arc::as_ptr(summary).cast(), size_of::<ServerSummary>());
         }
     }
 
@@ -241,14 +241,15 @@ fn bench_seeks() {
 fn bench_searches() {
     println!("| search, three servers | states | distinct states per second |\n|---|---:|---:|");
     let goal: Goal = "violated".parse().expect("it is a goal");
-    for (name, grain) in [("gestures", Granularity::Gesture), ("single messages", Granularity::Message)] {
+    for (name, granularity) in [("gestures", Granularity::Gesture), ("single messages", Granularity::Message)]
+    {
         for (names, symmetry) in [("every state", false), ("states up to names", true)] {
             let cores = threads();
             let within = |threads| SearchConfig {
                 threads,
                 symmetry,
                 states_max: STATES,
-                ..SearchConfig::new(3, grain, goal.clone())
+                ..SearchConfig::new(3, granularity, goal.clone())
             };
             let mut speeds = [const { Vec::new() }; 2];
             let mut states = 0;
@@ -285,10 +286,10 @@ fn bench_log_import() {
     let seconds: Vec<f64> = (0..ROUNDS)
         .map(|_| {
             time_seconds(|| {
-                let mut intake = StreamReader::new("n1.log");
-                log.chunks(1 << 20).for_each(|piece| intake.take(piece).expect("it can be read"));
-                let accounts = merge_files(vec![intake.finish().expect("it is a log")]);
-                black_box(accounts.iter().map(ClusterLogView::of).collect::<Vec<_>>());
+                let mut reader = StreamReader::new("n1.log");
+                log.chunks(1 << 20).for_each(|piece| reader.take(piece).expect("it can be read"));
+                let cluster_logs = merge_files(vec![reader.finish().expect("it is a log")]);
+                black_box(cluster_logs.iter().map(ClusterLogView::of).collect::<Vec<_>>());
             })
         })
         .collect();

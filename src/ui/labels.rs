@@ -66,8 +66,8 @@ pub fn entry_term_text(term: Term) -> String {
 }
 
 fn role_name(server: &Server) -> &'static str {
-    let brief = server.summary();
-    match (brief.up, brief.role) {
+    let summary = server.summary();
+    match (summary.up, summary.role) {
         _ if server.retired => "retired",
         (false, _) => "crashed",
         (true, RoleName::Follower) => "follower",
@@ -257,7 +257,7 @@ fn message_lines(message: &Message) -> Vec<LabelledValue> {
             lines.push(line("leaderId", message.from));
             lines.push(line("prevLogIndex", *prev_index));
             lines.push(line("prevLogTerm", *prev_term));
-            let told = (prev_index.0 + 1..).zip(entries.iter()).take(ENTRIES_MAX).map(|(index, entry)| {
+            let listed = (prev_index.0 + 1..).zip(entries.iter()).take(ENTRIES_MAX).map(|(index, entry)| {
                 let what = clip(&payload_text(&entry.payload), 24);
                 say!("panel-entry", index, what, term = entry.term)
             });
@@ -266,7 +266,7 @@ fn message_lines(message: &Message) -> Vec<LabelledValue> {
                 "entries",
                 match entries.len() {
                     0 => say!("panel-no-entries"),
-                    _ => say!("panel-entries", entries = all(told), more),
+                    _ => say!("panel-entries", entries = all(listed), more),
                 },
             ));
             lines.push(line("leaderCommit", *leader_commit));

@@ -247,8 +247,8 @@ fn a_hyphen_is_standard_output_and_the_words_go_to_standard_error() {
 fn a_run_in_which_everything_held_is_kept() {
     let folder = folder("kept");
     let [kept, found] = ["kept.json", "found.json"].map(|name| folder.join(name).display().to_string());
-    let hunt = ["fuzz", "--length", "3s", "--plan", "all", "--seeds", "4..8", "--keep", &kept];
-    let out = expect_exit(&hunt, 0);
+    let fuzz_args = ["fuzz", "--length", "3s", "--plan", "all", "--seeds", "4..8", "--keep", &kept];
+    let out = expect_exit(&fuzz_args, 0);
     assert!(out.contains("All properties held with seed 4. Its recording is kept."), "{out}");
     let recording = Recording::from_json(&fs::read_to_string(&kept).unwrap()).unwrap();
     let run = Run::replay(&recording).unwrap();

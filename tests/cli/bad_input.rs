@@ -239,9 +239,9 @@ fn what_makes_no_sense_is_reported_and_ends_with_2() {
 /// If the output file can't be written, both the error and the result are printed.
 #[test]
 fn a_find_that_can_not_be_written_is_still_reported() {
-    let hunt = ["fuzz", "--seeds", "0..9", "--length", "5s", "--off", "commitAfterQuorum"];
+    let fuzz_args = ["fuzz", "--seeds", "0..9", "--length", "5s", "--off", "commitAfterQuorum"];
     let CommandOutput { code, out, err } =
-        wavetank(&[&hunt[..], &["--out", "/no/such/folder/x.json"]].concat());
+        wavetank(&[&fuzz_args[..], &["--out", "/no/such/folder/x.json"]].concat());
     assert_eq!(code, 2);
     assert!(out.contains("To repeat it: wavetank fuzz") && err.contains("can't be written"), "{out}{err}");
     assert_eq!(wavetank(&["run", &file(BROKEN), "--trace", "/no/such/x.ndjson"]).code, 2);

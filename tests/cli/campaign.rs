@@ -135,11 +135,11 @@ fn missing_shards_are_reported_as_ranges_and_a_finished_one_is_not_done_again() 
     assert_eq!(merged(&[&folder]).1["missing"], json!([]));
     // Without findings, the exit code reports missing seeds.
     let clean = super::folder("campaign_missing_clean");
-    let hunt =
+    let fuzz_args =
         ["fuzz", "--seeds", "0..4", "--length", "1s", "--shard", "1/2", "--out-dir", clean.to_str().unwrap()];
-    expect_exit(&hunt, 0);
+    expect_exit(&fuzz_args, 0);
     assert_eq!(merged(&[&clean]).0, 3);
-    expect_exit(&hunt.map(|word| if word == "1/2" { "2/2" } else { word }), 0);
+    expect_exit(&fuzz_args.map(|word| if word == "1/2" { "2/2" } else { word }), 0);
     assert_eq!(merged(&[&clean]).0, 0);
 }
 
@@ -300,7 +300,7 @@ fn a_truncated_shard_is_named_and_its_seeds_can_be_run_again() {
 fn a_run_that_takes_too_long_is_a_find_and_the_others_go_on() {
     let folder = folder("campaign_late");
     let path = folder.to_str().unwrap();
-    let hunt = [
+    let fuzz_args = [
         "fuzz",
         "--seeds",
         "0..3",
@@ -313,7 +313,7 @@ fn a_run_that_takes_too_long_is_a_find_and_the_others_go_on() {
         "--out-dir",
         path,
     ];
-    let CommandOutput { code, out, err } = wavetank(&hunt);
+    let CommandOutput { code, out, err } = wavetank(&fuzz_args);
     assert_eq!(code, 1, "{out}{err}");
     assert_eq!(err.matches("took longer than --run-limit").count(), 3, "{err}");
     let (_, line) = merged(&[&folder]);
@@ -325,11 +325,12 @@ fn a_run_that_takes_too_long_is_a_find_and_the_others_go_on() {
 fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
     let folder = folder("campaign_canary");
     let path = folder.to_str().unwrap();
-    let hunt = |more: &[&str]| wavetank(&[&["fuzz", "--seeds", "0..5", "--servers", "5"], more].concat());
+    let fuzz_args =
+        |more: &[&str]| wavetank(&[&["fuzz", "--seeds", "0..5", "--servers", "5"], more].concat());
     // No election starts within a millisecond.
     for out in [&["--out-dir", path][..], &[]] {
         let CommandOutput { code, out, err } =
-            hunt(&[&["--length", "1ms", "--ending", "never", "--canary"], out].concat());
+            fuzz_args(&[&["--length", "1ms", "--ending", "never", "--canary"], out].concat());
         assert_eq!((code, out.as_str()), (2, ""));
         assert!(
             err.contains("blind") && err.contains("1000 runs with the rule ‘oneVotePerTerm’ off"),
@@ -338,7 +339,7 @@ fn a_campaign_that_would_find_nothing_says_that_it_is_blind() {
     }
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
     let CommandOutput { code, err, .. } =
-        hunt(&["--length", "5s", "--canary", "commitAfterQuorum", "--out-dir", path]);
+        fuzz_args(&["--length", "5s", "--canary", "commitAfterQuorum", "--out-dir", path]);
     assert_eq!((code, err.as_str()), (0, ""));
     assert_eq!(read(&folder.join("shard-1-of-1.json"))["canary"], "commitAfterQuorum");
 }
@@ -368,13 +369,13 @@ fn a_budget_starts_at_a_random_seed_and_ends_in_time() {
 
 #[test]
 fn a_run_that_panics_is_reported_with_its_seed_and_place() {
-    let (tell, told) = channel();
+    let (tell, receiver) = channel();
     let watchdog = Watchdog::new(Duration::from_secs(100), move |seed, why| tell.send((seed, why)).unwrap());
     let other = std::panic::catch_unwind(|| panic!("in no run"));
-    assert!(other.is_err() && told.try_recv().is_err());
+    assert!(other.is_err() && receiver.try_recv().is_err());
     let run = std::thread::spawn(move || watchdog.during(17, || panic!("in a run")));
     assert!(run.join().is_err());
-    let (seed, why) = told.recv().unwrap();
+    let (seed, why) = receiver.recv().unwrap();
     let AbortReason::Panic(place) = why else { panic!("{why:?}") };
     assert!(seed == 17 && place.contains("campaign.rs:"), "{place}");
 }

@@ -59,7 +59,7 @@ fn every_file_of_a_folder_or_its_archive_gets_a_row_or_a_reason() {
         ("__MACOSX/._work.json", b"\0\x05"),
     ];
     files.iter().for_each(|(name, bytes)| drop(write(&folder.join("all"), name, bytes)));
-    let said = grade(&folder.join("all").display().to_string(), &[]);
+    let output = grade(&folder.join("all").display().to_string(), &[]);
     for (name, result) in [
         ("Student A_201_assignsubmission_file/wavetank-lessons ", "1 of 2    1 of 1"),
         ("Élève B_202_assignsubmission_file/wavetank-lessons ", "1 of 2    1 of 1"),
@@ -70,13 +70,13 @@ fn every_file_of_a_folder_or_its_archive_gets_a_row_or_a_reason() {
         ("Graded: 4 of 6.", "System files left out, such as .DS_Store: 1."),
     ] {
         assert!(
-            said.out.lines().any(|line| line.starts_with(name) && line.contains(result)),
+            output.out.lines().any(|line| line.starts_with(name) && line.contains(result)),
             "{name}\n{}",
-            said.out
+            output.out
         );
     }
     let archive = write(&folder, "all.zip", zip(&files));
-    assert_eq!((grade(&archive, &[]).out, said.code), (said.out, 1));
+    assert_eq!((grade(&archive, &[]).out, output.code), (output.out, 1));
     let csv = grade(&archive, &["--format", "csv"]);
     assert_eq!(csv.out.lines().count(), 6, "{}", csv.out);
     assert!(csv.err.contains("studente_105_essay.pdf: not graded"), "{}", csv.err);
@@ -89,8 +89,8 @@ fn files_of_one_name_in_several_folders_are_distinguished() {
     let out = grade(&a, &[&b, "--format", "csv"]).out;
     assert!(out.contains("a/work,1,1") && out.contains("b/work,1,1"), "{out}");
     let [a, b] = ["a", "b"].map(|name| write(&folder, &format!("{name}/junk.txt"), "junk"));
-    let said = grade(&a, &[&b, "--format", "csv"]);
-    assert_eq!((said.code, said.out.lines().count()), (1, 3), "{}", said.out);
+    let output = grade(&a, &[&b, "--format", "csv"]);
+    assert_eq!((output.code, output.out.lines().count()), (1, 3), "{}", output.out);
 }
 
 #[test]
@@ -132,8 +132,8 @@ fn an_archive_past_a_limit_is_refused_and_one_that_lies_about_a_size_is_not_unpa
     let folder = folder("class-limits");
     let names: Vec<String> = (0..5001).map(|number| format!("{number}.json")).collect();
     let many = zip(&names.iter().map(|name| (name.as_str(), &b""[..])).collect::<Vec<_>>());
-    let said = grade(&write(&folder, "many.zip", many), &[]);
-    assert!(said.code == 2 && said.err.contains("more than 5,000 files"), "{}", said.err);
+    let output = grade(&write(&folder, "many.zip", many), &[]);
+    assert!(output.code == 2 && output.err.contains("more than 5,000 files"), "{}", output.err);
     let declaring = |size: u32| {
         let mut bytes = zip(&["a", "b.zip", "c.zip", "d.zip"].map(|name| (name, &[b' '; 5000][..])));
         let headers: Vec<usize> =
@@ -179,13 +179,13 @@ fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
             "not graded: another version",
         ),
     ] {
-        let said = wavetank(&[
+        let output = wavetank(&[
             "grade",
             &write(&folder, "work.json", work),
             "--assignment",
             &write(&folder, name, text),
         ]);
-        assert!(said.out.contains(expected), "{name}, {expected}\n{}", said.out);
+        assert!(output.out.contains(expected), "{name}, {expected}\n{}", output.out);
     }
 }
 
@@ -196,8 +196,8 @@ fn a_file_without_its_digest_is_noted_and_the_students_copy_grades_nothing() {
     assert!(grade(&bare, &[]).out.contains("the file's digest is missing"));
     let copy =
         wavetank(&["lesson", "export", &file("tests/foreign/made/typed/week5.md"), "--no-solutions"]).out;
-    let said = wavetank(&["grade", &bare, "--assignment", &write(&folder, "copy.md", copy)]);
-    assert!(said.code == 2 && said.err.contains("students' copy"), "{}", said.err);
+    let output = wavetank(&["grade", &bare, "--assignment", &write(&folder, "copy.md", copy)]);
+    assert!(output.code == 2 && output.err.contains("students' copy"), "{}", output.err);
 }
 
 #[test]
@@ -207,8 +207,12 @@ fn in_the_workbook_names_stay_text_and_marks_are_numbers() {
         write(&folder, &format!("in/{name}.json"), work(&lesson, student));
     }
     let path = folder.join("grades.xlsx");
-    let said = grade(&folder.join("in").display().to_string(), &["--xlsx", &path.display().to_string()]);
-    assert!(said.code == 0 && said.out.contains("b (00123)") && !said.out.contains("edited"), "{}", said.out);
+    let output = grade(&folder.join("in").display().to_string(), &["--xlsx", &path.display().to_string()]);
+    assert!(
+        output.code == 0 && output.out.contains("b (00123)") && !output.out.contains("edited"),
+        "{}",
+        output.out
+    );
     let archive = ZipArchive::from_slice(fs::read(path).unwrap()).unwrap();
     let (mut entries, mut xml) = (archive.entries(), String::new());
     while let Some(record) = entries.next_entry().unwrap() {

@@ -26,8 +26,8 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     write("notes.txt", "no progress");
     let path = folder.to_str().unwrap();
     let votes = file("static/lessons/en/votes.md");
-    let said = wavetank(&["grade", path, "--assignment", &votes]);
-    assert_eq!(said.code, 1, "{}", said.err);
+    let output = wavetank(&["grade", path, "--assignment", &votes]);
+    assert_eq!(output.code, 1, "{}", output.err);
     for line in [
         "=1+2           0 of 3    0 of 2   the file was edited after it was saved",
         "ada            0 of 3    0 of 2",
@@ -36,7 +36,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         "eve            0 of 3    0 of 2",
         "cut        not graded: This file of lesson progress is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
     ] {
-        assert!(said.out.lines().any(|told| told == line), "{line}\n{}", said.out);
+        assert!(output.out.lines().any(|description| description == line), "{line}\n{}", output.out);
     }
     let csv = wavetank(&["grade", path, "--assignment", &votes, "--format", "csv"]).out;
     assert!(
@@ -56,7 +56,7 @@ fn an_assignment_with_an_error_is_refused_with_its_line() {
     let folder = folder("grade-flaw");
     let lesson = folder.join("mine.md");
     fs::write(&lesson, "# Mine\nminutes: x\n").unwrap();
-    let said = wavetank(&["grade", ".", "--assignment", lesson.to_str().unwrap()]);
-    assert_eq!(said.code, 2);
-    assert!(said.err.contains("mine.md: line 2"), "{}", said.err);
+    let output = wavetank(&["grade", ".", "--assignment", lesson.to_str().unwrap()]);
+    assert_eq!(output.code, 2);
+    assert!(output.err.contains("mine.md: line 2"), "{}", output.err);
 }

@@ -83,20 +83,24 @@ fn reading_nothing_is_never_a_pass() {
         ("open", "tall.tlc", &tall, "larger than 8"),
         ("check-history", "none.edn", "{:process :nemesis, :type :info, :f :kill}", "no client operations"),
     ] {
-        let said = wavetank(&[command, &written(name, text)]);
-        assert!(said.code == 2 && said.err.contains(words), "{name}: {}", said.err);
+        let output = wavetank(&[command, &written(name, text)]);
+        assert!(output.code == 2 && output.err.contains(words), "{name}: {}", output.err);
     }
 }
 
 #[test]
 fn a_folder_is_read_and_its_other_files_are_named() {
-    let said = wavetank(&["open", &file("tests/foreign/nomad-1.11.3")]);
+    let output = wavetank(&["open", &file("tests/foreign/nomad-1.11.3")]);
     assert!(
-        said.code == 0 && said.err.contains("left out") && said.err.contains("status.tsv"),
+        output.code == 0 && output.err.contains("left out") && output.err.contains("status.tsv"),
         "{}",
-        said.err
+        output.err
     );
-    assert!(said.out.contains("4 servers") && said.out.contains("Election Safety held"), "{}", said.out);
+    assert!(
+        output.out.contains("4 servers") && output.out.contains("Election Safety held"),
+        "{}",
+        output.out
+    );
 }
 
 #[test]

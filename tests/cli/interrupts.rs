@@ -231,13 +231,13 @@ fn a_second_ctrl_c_ends_any_command_at_once() {
 
 #[test]
 fn an_experiment_reports_the_runs_so_far() {
-    at_many_moments(&["measure", "commit", "--trials", "1000000", "--threads", "1", "--json"], |said| {
-        assert_eq!((said.code, said.err.as_str()), (130, ""), "{}", said.out);
-        if said.out.is_empty() {
+    at_many_moments(&["measure", "commit", "--trials", "1000000", "--threads", "1", "--json"], |output| {
+        assert_eq!((output.code, output.err.as_str()), (130, ""), "{}", output.out);
+        if output.out.is_empty() {
             return false;
         }
 
-        let result = json(&said.out);
+        let result = json(&output.out);
         assert_eq!(result["complete"], false);
         let trials = result["settings"][0]["trials"].as_u64().unwrap();
         if trials > 0 {

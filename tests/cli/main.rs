@@ -63,13 +63,13 @@ struct CommandOutput {
 
 fn decode_output(output: Output) -> CommandOutput {
     let text = |bytes| String::from_utf8(bytes).expect("what is printed is text");
-    let said = CommandOutput {
+    let result = CommandOutput {
         code: output.status.code().expect("nothing has killed it"),
         out: text(output.stdout),
         err: text(output.stderr),
     };
-    assert!(!said.err.contains("panicked"), "{}", said.err);
-    said
+    assert!(!result.err.contains("panicked"), "{}", result.err);
+    result
 }
 
 fn wavetank(arguments: &[&str]) -> CommandOutput {
@@ -331,14 +331,15 @@ fn one_simulated_minute_is_singular() {
 #[test]
 fn what_fuzzing_finds_comes_back_by_its_seed_and_by_its_recording() {
     let found = folder("fuzz").join("found.json");
-    let hunt = ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
-    let out = expect_exit(&[&hunt[..], &["--out", found.to_str().unwrap()]].concat(), 1);
+    let fuzz_args =
+        ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
+    let out = expect_exit(&[&fuzz_args[..], &["--out", found.to_str().unwrap()]].concat(), 1);
     let again = out
         .lines()
         .find_map(|line| line.strip_prefix("To repeat it: wavetank "))
         .expect("how to do it again");
-    let told = |out: &str| out[..out.find("\nSeeds ").unwrap()].to_string();
-    assert_eq!(told(&expect_exit(&again.split(' ').collect::<Vec<_>>(), 1)), told(&out));
+    let findings = |out: &str| out[..out.find("\nSeeds ").unwrap()].to_string();
+    assert_eq!(findings(&expect_exit(&again.split(' ').collect::<Vec<_>>(), 1)), findings(&out));
     let run = expect_exit(&["run", found.to_str().unwrap()], 1);
     let falls = |text: &str| text.lines().find(|line| line.contains(" was violated at ")).map(str::to_string);
     assert_eq!(falls(&run), falls(&out));
@@ -347,9 +348,9 @@ fn what_fuzzing_finds_comes_back_by_its_seed_and_by_its_recording() {
 #[test]
 fn shards_share_the_seeds_and_the_result_does_not_depend_on_cores() {
     let result = |more: &[&str]| {
-        let hunt =
+        let fuzz_args =
             ["fuzz", "--seeds", "0..10", "--length", "3s", "--off", "commitAfterQuorum", "--all", "--json"];
-        let out = expect_exit(&[&hunt[..], more].concat(), 1);
+        let out = expect_exit(&[&fuzz_args[..], more].concat(), 1);
         assert_eq!(out.lines().count(), 1);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()
     };
@@ -368,30 +369,30 @@ fn shards_share_the_seeds_and_the_result_does_not_depend_on_cores() {
 
 #[test]
 fn how_faults_end_can_be_chosen_and_is_part_of_how_to_do_it_again() {
-    let hunt = ["fuzz", "--seeds", "0..12", "--length", "3s", "--all", "--json", "--off", "prevLogTerm"];
+    let fuzz_args = ["fuzz", "--seeds", "0..12", "--length", "3s", "--all", "--json", "--off", "prevLogTerm"];
     let result = |ending: &str| {
-        let out = expect_exit(&[&hunt[..], &["--ending", ending]].concat(), 1);
+        let out = expect_exit(&[&fuzz_args[..], &["--ending", ending]].concat(), 1);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()
     };
     let (everyone, majority) = ("storms that ended for everyone", "storms that ended for a majority");
     let table =
         [("drawn", true, true), ("healed", true, false), ("majority", true, true), ("never", false, false)];
     for (ending, for_everyone, for_majority) in table {
-        let told = result(ending);
-        let some = |what: &str| told["counts"][what].as_u64().is_some_and(|times| times > 0);
-        assert_eq!(told["ending"], ending);
+        let json = result(ending);
+        let some = |what: &str| json["counts"][what].as_u64().is_some_and(|times| times > 0);
+        assert_eq!(json["ending"], ending);
         // In a cluster of one or two, the only majority is all servers.
-        assert_eq!((some(everyone), some(majority)), (for_everyone, for_majority), "{told}");
-        let again = told["first"]["again"].as_str().expect("the rule is broken");
+        assert_eq!((some(everyone), some(majority)), (for_everyone, for_majority), "{json}");
+        let again = json["first"]["again"].as_str().expect("the rule is broken");
         assert_eq!(again.contains(&format!("--ending {ending}")), ending != "drawn", "{again}");
     }
 }
 
 #[test]
 fn paper_restricts_fuzzing_too() {
-    let hunt = ["fuzz", "--seeds", "0..4", "--length", "10s", "--plan", "all", "--json"];
+    let fuzz_args = ["fuzz", "--seeds", "0..4", "--length", "10s", "--plan", "all", "--json"];
     let counts = |more: &[&str]| {
-        let out = expect_exit(&[&hunt[..], more].concat(), 0);
+        let out = expect_exit(&[&fuzz_args[..], more].concat(), 0);
         serde_json::from_str::<serde_json::Value>(&out).unwrap()["counts"].clone()
     };
     let (free, paper) = (counts(&[]), counts(&["--paper"]));
@@ -430,12 +431,12 @@ fn a_search_that_finds_nothing_says_how_far_it_looked_and_ends_with_1_or_where_a
     let out = expect_exit(&[&goal[..], &["--memory", "1MiB"]].concat(), 3);
     assert!(out.contains("used all of its memory"), "{out}");
     // Even a tiny memory limit is printed exactly.
-    for (given, told) in
+    for (given, expected) in
         [("1KiB", "1 KiB"), ("1000b", "1000 bytes"), ("0GiB", "0 bytes"), ("1.5KiB", "1536 bytes")]
     {
         let out = expect_exit(&[&goal[..], &["--memory", given]].concat(), 3);
         assert!(
-            out.starts_with("Not found within 0 steps") && out.contains(&format!("memory ({told});")),
+            out.starts_with("Not found within 0 steps") && out.contains(&format!("memory ({expected});")),
             "{out}"
         );
     }
@@ -461,9 +462,9 @@ fn a_recording_shrinks_to_what_still_violates_the_property() {
     let folder = folder("shrink");
     let [large, small] =
         ["large.json", "small.json"].map(|name| folder.join(name).to_str().unwrap().to_string());
-    let hunt =
+    let fuzz_args =
         ["fuzz", "--seeds", "0..20", "--length", "10s", "--off", "commitAfterQuorum", "--servers", "3"];
-    expect_exit(&[&hunt[..], &["--out", &large]].concat(), 1);
+    expect_exit(&[&fuzz_args[..], &["--out", &large]].concat(), 1);
     let out = expect_exit(&["shrink", &large, "--out", &small], 0);
     assert!(out.starts_with("Shrunk from ") && out.contains("Durable Commit was violated"), "{out}");
     let [before, after] =

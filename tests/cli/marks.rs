@@ -14,8 +14,8 @@ fn teacher(name: &str) -> String {
 
 /// For each row, the right answers or else its notes.
 fn marks(work: &str, lesson: &str, more: &[&str]) -> Vec<String> {
-    let said = wavetank(&[&["grade", work, "--assignment", lesson, "--format", "json"], more].concat());
-    let json: Value = serde_json::from_str(&said.out).expect(&said.err);
+    let output = wavetank(&[&["grade", work, "--assignment", lesson, "--format", "json"], more].concat());
+    let json: Value = serde_json::from_str(&output.out).expect(&output.err);
     let mark = |row: &Value| row[if row["grade"].is_null() { "notes" } else { "right" }].to_string();
     json["files"].as_array().unwrap().iter().map(mark).collect()
 }
@@ -86,10 +86,14 @@ fn one_students_large_archive_affects_only_that_row() {
 #[test]
 fn a_line_that_looks_like_points_is_named_when_checking_and_when_grading() {
     let lesson = teacher("capital-points.md");
-    let said = wavetank(&["lesson", "check", &lesson]);
-    assert!(said.code == 1 && said.out.contains("capital-points.md:17: The line “Points: 2"), "{}", said.out);
-    let said = wavetank(&["grade", &teacher("week1-done.json"), "--assignment", &lesson]);
-    assert!(said.err.contains("Points: 2"), "{}", said.err);
+    let output = wavetank(&["lesson", "check", &lesson]);
+    assert!(
+        output.code == 1 && output.out.contains("capital-points.md:17: The line “Points: 2"),
+        "{}",
+        output.out
+    );
+    let output = wavetank(&["grade", &teacher("week1-done.json"), "--assignment", &lesson]);
+    assert!(output.err.contains("Points: 2"), "{}", output.err);
 }
 
 #[test]

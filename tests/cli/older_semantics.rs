@@ -36,8 +36,8 @@ fn a_run_of_earlier_semantics_says_on_standard_error_where_it_differs() {
     let out = expect_exit(&["run", &file(HOLDS), "--digest"], 0);
     for (document, expected) in table {
         fs::write(path, document).expect("there is room");
-        let CommandOutput { code, out: told, err } = wavetank(&["run", path, "--digest"]);
-        assert_eq!((code, &told), (0, &out), "{expected}: it runs all the same, by this meaning");
+        let CommandOutput { code, out: stdout, err } = wavetank(&["run", path, "--digest"]);
+        assert_eq!((code, &stdout), (0, &out), "{expected}: it runs all the same, by this meaning");
         assert_eq!(err.is_empty(), expected.is_empty(), "{err}");
         assert!(err.contains(expected), "{err}");
         assert!(err.is_empty() || err.contains("semantics 1; this version's is 2"), "{err}");
@@ -52,12 +52,13 @@ fn a_run_of_earlier_semantics_says_on_standard_error_where_it_differs() {
 #[test]
 fn a_seed_is_printed_beside_the_version_in_which_it_names_its_fault_run() {
     let version = env!("CARGO_PKG_VERSION");
-    let hunt = ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
-    let out = expect_exit(&hunt, 1);
+    let fuzz_args =
+        ["fuzz", "--seeds", "3..20", "--length", "5s", "--off", "commitAfterQuorum", "--servers", "3"];
+    let out = expect_exit(&fuzz_args, 1);
     assert!(out.contains(&format!("\nSeeds 3..20 (wavetank {version}, semantics {SEMANTICS}): ")), "{out}");
     assert!(out.lines().any(|line| line.starts_with("Seed ") && line.contains(version)), "{out}");
     assert!(out.contains("--out FILE keeps the run itself"), "{out}");
-    let line = expect_exit(&[&hunt[..], &["--json"]].concat(), 1);
+    let line = expect_exit(&[&fuzz_args[..], &["--json"]].concat(), 1);
     let line: Value = serde_json::from_str(&line).expect("one line of JSON");
     assert_eq!((&line["wavetank"], &line["semantics"]), (&json!(version), &json!(SEMANTICS)));
     let help = expect_exit(&["fuzz", "--help"], 0);

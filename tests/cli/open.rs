@@ -37,8 +37,12 @@ fn a_history_of_any_kind_is_sent_to_the_command_that_judges_it() {
         r#"[{"ClientId":0,"Input":{"Op":0},"Call":1,"Output":{},"Return":2}]"#,
     ] {
         fs::write(&path, history).unwrap();
-        let said = wavetank(&["open", &path]);
-        assert!(said.code == 2 && said.err.contains("`wavetank check-history`"), "{history}: {}", said.err);
+        let output = wavetank(&["open", &path]);
+        assert!(
+            output.code == 2 && output.err.contains("`wavetank check-history`"),
+            "{history}: {}",
+            output.err
+        );
     }
 }
 
@@ -52,16 +56,16 @@ fn a_goal_decides_the_exit_code() {
         let out = open("replaced/b", &["--goal", goal], code);
         assert!(out.contains(expected) && out.contains("S2 = b"), "{out}");
     }
-    let said = wavetank(&["open", &file("tests/foreign/ovsdb/replaced/a.db"), "--goal", "up(S4)"]);
-    assert!(said.code == 2 && said.err.contains("there is no S4"), "{}", said.err);
+    let output = wavetank(&["open", &file("tests/foreign/ovsdb/replaced/a.db"), "--goal", "up(S4)"]);
+    assert!(output.code == 2 && output.err.contains("there is no S4"), "{}", output.err);
 }
 
 #[test]
 fn past_a_limit_it_ends_with_3_and_names_the_limit() {
     let folder = file("tests/foreign/made/past-the-limit");
     for more in [&[][..], &["--goal", "leaders > 5"]] {
-        let said = wavetank(&[&["open", &folder], more].concat());
-        assert!(said.code == 3 && said.err.contains("256 Raft groups"), "{}", said.err);
-        assert!(!said.out.contains(" held ("), "{}", said.out);
+        let output = wavetank(&[&["open", &folder], more].concat());
+        assert!(output.code == 3 && output.err.contains("256 Raft groups"), "{}", output.err);
+        assert!(!output.out.contains(" held ("), "{}", output.out);
     }
 }

@@ -241,11 +241,11 @@ pub fn words(run: &Run) -> BTreeMap<String, RequestOutcome> {
 /// Returns the number acknowledged.
 #[track_caller]
 pub fn assert_words(run: &Run) -> usize {
-    let told = words(run);
+    let description = words(run);
     let text = run.world().servers()[0].store.get("log").unwrap_or_default().to_string();
     let stored: Vec<&str> = text.split_whitespace().collect();
     let mut done: Vec<(usize, usize)> = Vec::new();
-    for (word, outcome) in &told {
+    for (word, outcome) in &description {
         let place = stored.iter().position(|stored| stored == word);
         match outcome {
             RequestOutcome::Done(_) => {

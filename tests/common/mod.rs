@@ -135,8 +135,8 @@ pub fn recent_events(run: &Run) -> String {
 /// Applies an action, and panics if it is refused.
 #[track_caller]
 pub fn act(run: &mut Run, action: Action) -> EventId {
-    let told = format!("{action:?}");
-    run.act(action).unwrap_or_else(|why| panic!("{told} was refused: {why}"))
+    let text = format!("{action:?}");
+    run.act(action).unwrap_or_else(|why| panic!("{text} was refused: {why}"))
 }
 
 /// Server `n` times out and wins the election that it starts. Returns when all that hear it follow.

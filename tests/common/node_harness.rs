@@ -112,11 +112,11 @@ impl NodeHarness {
     }
 
     pub fn sync_all(&mut self) -> Vec<String> {
-        let mut told = Vec::new();
+        let mut effects = Vec::new();
         while !self.queue.is_empty() {
-            told.extend(self.sync());
+            effects.extend(self.sync());
         }
-        told
+        effects
     }
 
     /// Crashes and restarts the node, losing its pending writes.
@@ -373,13 +373,13 @@ impl NodeHarness {
 }
 
 /// The messages among these effects.
-pub fn sent(told: &[String]) -> Vec<&str> {
-    told.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
+pub fn sent(effects: &[String]) -> Vec<&str> {
+    effects.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
 }
 
 /// Whether the effects include this one.
-pub fn has(told: &[String], effect: &str) -> bool {
-    told.iter().any(|told| told == effect)
+pub fn has(effects: &[String], effect: &str) -> bool {
+    effects.iter().any(|line| line == effect)
 }
 
 pub fn pre_vote(asked: u64, (index, term): (u64, u64)) -> MessageBody {

@@ -367,19 +367,19 @@ fn no_lesson_panics_and_what_is_none_says_where() {
     let texts = lessons();
     let inputs = prop_oneof![4 => mutated_texts(texts.clone()), 4 => mixed(texts), 1 => noise()];
     try_so_many(of_learners(), inputs, |text| {
-        let flaws = match parse(text) {
+        let errors = match parse(text) {
             Ok(lesson) => match lesson.opening(lesson.steps.len() - 1) {
                 Ok(_) => return Ok(true),
-                Err(flaw) => vec![flaw],
+                Err(error) => vec![error],
             },
-            Err(flaws) => flaws,
+            Err(errors) => errors,
         };
-        prop_assert!(!flaws.is_empty());
+        prop_assert!(!errors.is_empty());
         // A lone carriage return ends a line too.
         let lines = text.replace("\r\n", "\n").replace('\r', "\n").lines().count();
-        for flaw in flaws {
-            prop_assert!((1..=lines + 1).contains(&flaw.line), "{}", flaw);
-            prop_assert!((10..500).contains(&flaw.to_string().chars().count()), "{}", flaw);
+        for error in errors {
+            prop_assert!((1..=lines + 1).contains(&error.line), "{}", error);
+            prop_assert!((10..500).contains(&error.to_string().chars().count()), "{}", error);
         }
         Ok(false)
     });

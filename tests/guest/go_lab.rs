@@ -32,8 +32,8 @@ mod slow {
         work(&LabTestSuite::new(start, fields, 1).unwrap())
     }
 
-    fn test(suite: &LabTestSuite, part: LabPart, storms: Range<u64>) -> LabTestOutcome {
-        suite.test(part, storms, false, &mut |_| true).unwrap()
+    fn test(suite: &LabTestSuite, part: LabPart, run_numbers: Range<u64>) -> LabTestOutcome {
+        suite.test(part, run_numbers, false, &mut |_| true).unwrap()
     }
 
     /// Tries all seeds until one fails, beginning with `likely`. An outdated `likely` only costs time.
@@ -41,7 +41,7 @@ mod slow {
         let first = if is_long() { 0 } else { likely };
         (first..LabTestSuite::FAULT_RUNS)
             .chain(0..first)
-            .find_map(|storm| test(suite, part, storm..storm + 1).outcome.failure)
+            .find_map(|run_number| test(suite, part, run_number..run_number + 1).outcome.failure)
     }
 
     /// The name, the first part and the expected checks of each variant of a kind.
@@ -68,13 +68,13 @@ mod slow {
     #[test]
     fn each_bug_is_named_in_its_part_and_its_run_replays() {
         for (name, part, checks) in variants("bug") {
-            let storm = match name {
+            let run_number = match name {
                 "staleVotesCounted" => 3,
                 "voteSavedOnlyOnNewTerm" => 11,
                 "staleReplyRaisesMatch" => 37,
                 _ => 0,
             };
-            let failure = with_suite(name, &[], |suite| find_failure(suite, part, storm));
+            let failure = with_suite(name, &[], |suite| find_failure(suite, part, run_number));
             let Some(GuestTestFailure { verdict, run, .. }) = failure else { panic!("{name} is not found") };
             assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
             assert!(
@@ -138,12 +138,13 @@ mod slow {
 
     #[test]
     fn a_black_box_still_shows_two_leaders_and_different_commands() {
-        for (name, part, storm, property) in [
+        for (name, part, run_number, property) in [
             ("voteClearedInTerm", LabPart::A, 42, "Election Safety"),
             ("logNotSaved", LabPart::C, 2, "State Machine Safety"),
         ] {
             let failure =
-                with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part, storm)).unwrap();
+                with_suite(name, &[("log", "nowhere")], |suite| find_failure(suite, part, run_number))
+                    .unwrap();
             assert!(failure.verdict.sentence.starts_with(property), "{}", failure.to_terminal_text());
             let run = Run::replay(&failure.run.unwrap().branches.remove(0).recording).unwrap();
             assert!(run.world().is_black_box());

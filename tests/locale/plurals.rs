@@ -17,11 +17,11 @@ fn no_message_has_a_plural_for_one_thing() {
     let mut wrong = Vec::new();
     for name in names().into_iter().filter(|name| !NEVER_ONE.contains(&name.as_str())) {
         for flag in [false, true] {
-            let mut said = LocalizedText::new(name.clone().leak());
-            COUNTS.split(' ').for_each(|count| said.set(count, TextArgument::Number(1)));
-            ["advised", "joint", "majority"].into_iter().for_each(|name| said.set(name, flag.into()));
-            said.set("voters", "S1".into());
-            let text = said.to_string();
+            let mut message = LocalizedText::new(name.clone().leak());
+            COUNTS.split(' ').for_each(|count| message.set(count, TextArgument::Number(1)));
+            ["advised", "joint", "majority"].into_iter().for_each(|name| message.set(name, flag.into()));
+            message.set("voters", "S1".into());
+            let text = message.to_string();
             if plurals.iter().any(|plural| text.contains(plural)) {
                 wrong.push(format!("{name}: {text}"));
             }

@@ -62,7 +62,7 @@ fn fault_run_numbers() -> std::ops::Range<u64> {
         crate::common::seeds(FAULT_RUNS)
     };
     match number("WAVETANK_STORM") {
-        Some(storm) => storm..storm + 1,
+        Some(run_number) => run_number..run_number + 1,
         None => 0..number("WAVETANK_STORMS").unwrap_or(usual),
     }
 }
@@ -70,16 +70,16 @@ fn fault_run_numbers() -> std::ops::Range<u64> {
 /// The results of all runs of one feature combination.
 #[derive(Default)]
 struct CombinationResults {
-    storms: u64,
+    fault_runs: u64,
     held: PremiseCounts,
     failed: Vec<(u64, String)>,
 }
 
 impl CombinationResults {
-    fn add(&mut self, storm: u64, told: CombinationRunResult) {
-        self.storms += 1;
-        self.held.add(&told.held);
-        self.failed.extend(told.wrong.map(|wrong| (storm, wrong)));
+    fn add(&mut self, run_number: u64, result: CombinationRunResult) {
+        self.fault_runs += 1;
+        self.held.add(&result.held);
+        self.failed.extend(result.wrong.map(|wrong| (run_number, wrong)));
     }
 
     /// Returns the premises that must hold at least once for this combination, but never did.
@@ -100,22 +100,24 @@ fn every_two_features_work_together() {
     let wanted = std::env::var("WAVETANK_CELL").unwrap_or_default();
     let cells: Vec<FeatureCombination> =
         FeatureCombination::all().filter(|cell| cell.to_string().contains(&wanted)).collect();
-    let (storms, began) = (fault_run_numbers(), Instant::now());
-    let each = storms.end - storms.start;
+    let (run_numbers, began) = (fault_run_numbers(), Instant::now());
+    let each = run_numbers.end - run_numbers.start;
     let mut rows: Vec<CombinationResults> = cells.iter().map(|_| CombinationResults::default()).collect();
     for_seeds(
         0..cells.len() as u64 * each,
         threads(),
-        |n| run_combination(cells[(n / each) as usize], storms.start + n % each),
-        |n, told| {
-            rows[(n / each) as usize].add(storms.start + n % each, told);
+        |n| run_combination(cells[(n / each) as usize], run_numbers.start + n % each),
+        |n, result| {
+            rows[(n / each) as usize].add(run_numbers.start + n % each, result);
             true
         },
     );
     let mut wrong = Vec::new();
     for (cell, row) in cells.iter().zip(&rows) {
-        println!("{cell}: {} storms, {} failed; {}", row.storms, row.failed.len(), row.held);
-        wrong.extend(row.failed.iter().map(|(storm, told)| format!("{cell}, storm {storm}: {told}")));
+        println!("{cell}: {} storms, {} failed; {}", row.fault_runs, row.failed.len(), row.held);
+        wrong.extend(
+            row.failed.iter().map(|(run_number, failure)| format!("{cell}, storm {run_number}: {failure}")),
+        );
         // With fewer runs, a premise may never hold just by chance.
         if each >= FAULT_RUNS {
             wrong.extend(row.never_held(*cell).iter().map(|premise| format!("{cell}: never {premise}")));

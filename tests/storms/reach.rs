@@ -265,9 +265,9 @@ fn the_objections_to_a_state() {
         let states = notation::parse(state).unwrap_or_else(|why| panic!("line {number}: {why}"));
         let found: Vec<String> = objections(&states).iter().map(ToString::to_string).collect();
         cases += 1;
-        let said = if found.is_empty() { "nothing".to_owned() } else { found.join(" ") };
-        if said != expected.trim() {
-            failed.push(format!("{number}: {state}\n  {said}"));
+        let message = if found.is_empty() { "nothing".to_owned() } else { found.join(" ") };
+        if message != expected.trim() {
+            failed.push(format!("{number}: {state}\n  {message}"));
         }
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));

@@ -43,10 +43,10 @@ fn heartbeats_and_names_of_commands_give_the_same_disasters() {
         (Rule::VoteSurvivesCrash, Property::StateMachineSafety, 9),
         (Rule::VoteKeptWithinTerm, Property::ElectionSafety, 5),
     ];
-    for (rule, property, gestures) in cases {
-        let (ours, theirs) = both(&[rule], SearchBounds::of(Granularity::Gesture), gestures);
+    for (rule, property, step_count) in cases {
+        let (ours, theirs) = both(&[rule], SearchBounds::of(Granularity::Gesture), step_count);
         let place = PROPERTIES.iter().position(|(known, _)| *known == property).unwrap();
-        let expected = Some(gestures as usize);
+        let expected = Some(step_count as usize);
         assert_eq!((ours.fewest[place], theirs.fewest[place]), (expected, expected), "without {rule}");
     }
 }

@@ -112,18 +112,20 @@ fn each_property_falls_as_soon_as_a_search_for_it_alone_says() {
     for off in [Rule::OneVotePerTerm, Rule::QuorumOfAll, Rule::LogSurvivesCrash] {
         let rules = Rules::without(&[off]);
         let within = SearchConfig { rules, bounds: extent.bounds(), steps_max: 10, ..plain() };
-        let (told, _) = first_violations(&within, &PROPERTIES, |_| true);
+        let (violations, _) = first_violations(&within, &PROPERTIES, |_| true);
         for property in PROPERTIES {
             let goal = format!("violated({property:?})").parse().unwrap();
             let alone = search(&SearchConfig { goal, ..within.clone() }, |_| true);
-            let told = told.iter().find(|(told, _)| *told == property).map(|(_, run)| run.len());
-            assert_eq!(told, alone.run.map(|run| run.len()), "{off}: {property}");
+            let violations =
+                violations.iter().find(|(violated, _)| *violated == property).map(|(_, run)| run.len());
+            assert_eq!(violations, alone.run.map(|run| run.len()), "{off}: {property}");
         }
     }
     // With every rule on, no violation is reported.
     let tiny = SearchBounds { restarts_max: 0, ..extent.bounds() };
-    let (told, found) = first_violations(&SearchConfig { bounds: tiny, ..plain() }, &PROPERTIES, |_| true);
-    assert!(told.is_empty());
+    let (violations, found) =
+        first_violations(&SearchConfig { bounds: tiny, ..plain() }, &PROPERTIES, |_| true);
+    assert!(violations.is_empty());
     assert_eq!(found.ended, StopReason::Exhausted);
 }
 

@@ -24,27 +24,27 @@ fn violated(property: Property) -> Goal {
 }
 
 /// Returns a search on three servers with one rule off.
-fn without(rule: Rule, grain: Granularity, bounds: SearchBounds, goal: Goal) -> SearchConfig {
-    SearchConfig { rules: Rules::without(&[rule]), bounds, ..SearchConfig::new(3, grain, goal) }
+fn without(rule: Rule, granularity: Granularity, bounds: SearchBounds, goal: Goal) -> SearchConfig {
+    SearchConfig { rules: Rules::without(&[rule]), bounds, ..SearchConfig::new(3, granularity, goal) }
 }
 
 /// Replays a found run in the simulator, and asserts after each step that the servers equal the model's.
-fn done_again(within: &SearchConfig, gestures: &[SearchStep]) -> Run {
-    let mut expected = wavetank::explore::states(within, gestures).into_iter();
+fn done_again(within: &SearchConfig, steps: &[SearchStep]) -> Run {
+    let mut expected = wavetank::explore::states(within, steps).into_iter();
     let start = new_manual_run(within.from.servers.len() as u8, within.rules).unwrap();
-    let run = replay(start, within.grain, gestures, |run| {
+    let run = replay(start, within.grain, steps, |run| {
         let here = ModelState::of(run.world(), run.checker());
         let there = expected.next().expect("a state for each step");
         assert_eq!(here.servers, there.servers);
     })
-    .unwrap_or_else(|why| panic!("{why}: {gestures:?}"));
+    .unwrap_or_else(|why| panic!("{why}: {steps:?}"));
     assert!(expected.next().is_none());
     run
 }
 
 /// Asserts that the shortest violation of `property` without `rule` has `steps` steps, and replays it.
-fn falls(rule: Rule, grain: Granularity, bounds: SearchBounds, property: Property, steps: usize) {
-    let within = without(rule, grain, bounds, violated(property));
+fn falls(rule: Rule, granularity: Granularity, bounds: SearchBounds, property: Property, steps: usize) {
+    let within = without(rule, granularity, bounds, violated(property));
     let found = run(&within);
     let way = found.run.clone().unwrap_or_else(|| panic!("{rule}: {found:?}"));
     println!("{rule}: {} steps, {:?}", way.len(), found.progress);
@@ -54,7 +54,7 @@ fn falls(rule: Rule, grain: Granularity, bounds: SearchBounds, property: Propert
 
     // With the rule on, a server refuses: either a later step becomes impossible, or the run ends without a
     // violation.
-    if let Ok(kept) = replay(new_manual_run(3, Rules::ALL_ON).unwrap(), grain, &way, |_| {}) {
+    if let Ok(kept) = replay(new_manual_run(3, Rules::ALL_ON).unwrap(), granularity, &way, |_| {}) {
         assert_eq!(kept.violations(), [], "{rule}");
     }
 }

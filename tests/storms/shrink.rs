@@ -171,15 +171,15 @@ fn it_stops_on_request_or_at_its_limit_with_what_it_has() {
 #[test]
 fn what_does_not_happen_can_not_be_shrunk() {
     let large = failing_run(FaultPlan::Figure2, Rule::OneVotePerTerm);
-    let told = |recording: &Recording, target: &FuzzTarget| {
+    let error_text = |recording: &Recording, target: &FuzzTarget| {
         shrink(recording, target, REPLAYS, |_, _| true).unwrap_err().to_string()
     };
     let on = large.clone().with_rules_on(large.setup.rules_off);
-    assert_eq!(told(&on, &FuzzTarget::Any), "No property is violated in this recording.");
+    assert_eq!(error_text(&on, &FuzzTarget::Any), "No property is violated in this recording.");
     let property = FuzzTarget::Property(Property::Liveness);
-    assert_eq!(told(&large, &property), "Liveness is not violated in this recording.");
+    assert_eq!(error_text(&large, &property), "Liveness is not violated in this recording.");
     let goal = FuzzTarget::Goal("leaders = 9".parse().unwrap());
-    assert_eq!(told(&large, &goal), "‘leaders = 9’ never holds in this recording.");
+    assert_eq!(error_text(&large, &goal), "‘leaders = 9’ never holds in this recording.");
     let mut broken = large.clone();
     broken.setup.servers = 77;
     let why = shrink(&broken, &FuzzTarget::Any, REPLAYS, |_, _| true).unwrap_err();
@@ -231,8 +231,8 @@ fn a_fault_run_shrinks_to_a_run_that_fails_by_the_same_rule_if_that_is_wanted() 
     };
     let mut others = 0;
     for seed in 0..20 {
-        let storm = FuzzConfig { off, until_us: 5_000_000, ..FuzzConfig::new(seed..seed + 1) };
-        let Some(found) = fuzz_seeds(&storm, 1, |_| {}, |_| true).first else { continue };
+        let config = FuzzConfig { off, until_us: 5_000_000, ..FuzzConfig::new(seed..seed + 1) };
+        let Some(found) = fuzz_seeds(&config, 1, |_| {}, |_| true).first else { continue };
         let wanted = cause(&found.recording);
         let kept = small(&found.recording, &FuzzTarget::Like(wanted.clone())).recording;
         assert_eq!(cause(&kept), wanted, "seed {seed}");

@@ -86,7 +86,7 @@ impl NaiveHistory {
 /// Feeds a term history, and compares it with the naive record after each event.
 struct HistoryComparison {
     checker: PropertyChecker,
-    tape: TermHistory,
+    history: TermHistory,
     plain: NaiveHistory,
     /// Copies of the term history, taken at intervals of `every` events.
     kept: Vec<TermHistory>,
@@ -97,9 +97,9 @@ impl HistoryComparison {
     fn new(world: &World, every: u64) -> HistoryComparison {
         let mut plain = NaiveHistory::default();
         plain.look(world, None);
-        let tape = TermHistory::begin(world);
+        let history = TermHistory::begin(world);
         let checker = PropertyChecker::new(world);
-        HistoryComparison { kept: vec![tape.clone()], tape, plain, checker, every }
+        HistoryComparison { kept: vec![history.clone()], history, plain, checker, every }
     }
 }
 
@@ -115,21 +115,21 @@ impl WorldObserver for HistoryComparison {
         let known = self.checker.violations().len();
         self.checker.check_step(world, step);
         let event = event.unwrap();
-        self.tape.note(&event);
+        self.history.note(&event);
         for violation in &self.checker.violations()[known..] {
-            self.tape.note_violation(violation);
+            self.history.note_violation(violation);
         }
         self.plain.look(world, Some(&event));
-        assert_eq!(self.tape.events(), world.events());
-        assert_eq!(self.tape.lanes().len(), world.servers().len());
-        for (id, lane) in world.ids().zip(self.tape.lanes()) {
+        assert_eq!(self.history.events(), world.events());
+        assert_eq!(self.history.lanes().len(), world.servers().len());
+        for (id, lane) in world.ids().zip(self.history.lanes()) {
             let last = lane.last().unwrap();
             assert_eq!(last.what, expected_lane_state(world, id), "{id} after {:?}", event.what);
         }
-        let cuts = self.tape.cuts().last().map_or_else(Default::default, |last| last.what);
+        let cuts = self.history.cuts().last().map_or_else(Default::default, |last| last.what);
         assert_eq!(cuts, *world.network().cuts(), "after {:?}", event.what);
         if world.events().is_multiple_of(self.every) {
-            self.kept.push(self.tape.clone());
+            self.kept.push(self.history.clone());
         }
     }
 }
@@ -159,8 +159,8 @@ fn the_term_history_says_what_the_world_says_after_every_event_of_random_fault_r
     let mut seen = [0; MarkClass::ALL.len()];
     for seed in 0..seeds(60) {
         let plan = if seed % 2 == 0 { FaultPlan::All } else { FaultPlan::Figure2 };
-        let (_, HistoryComparison { tape, plain, .. }, done) = run_with_faults(plan, seed, Rules::ALL_ON);
-        let of = |class| tape.marks(class).iter().map(|mark| (mark.after, mark.what)).collect::<Vec<_>>();
+        let (_, HistoryComparison { history, plain, .. }, done) = run_with_faults(plan, seed, Rules::ALL_ON);
+        let of = |class| history.marks(class).iter().map(|mark| (mark.after, mark.what)).collect::<Vec<_>>();
         let plainly =
             |class| plain.marks.iter().filter(|(_, kind)| kind.class() == class).copied().collect::<Vec<_>>();
         for class in [
@@ -175,10 +175,10 @@ fn the_term_history_says_what_the_world_says_after_every_event_of_random_fault_r
         }
         assert_eq!(of(MarkClass::Action).len(), done, "seed {seed}: a mark an action");
         assert!(of(MarkClass::Violation).is_empty());
-        let points = tape.lanes().iter().map(|lane| lane.iter().count()).sum::<usize>();
+        let points = history.lanes().iter().map(|lane| lane.iter().count()).sum::<usize>();
         let marks = MarkClass::ALL.map(|class| of(class).len()).iter().sum::<usize>();
-        let others = tape.cuts().iter().count() + tape.configurations().iter().count();
-        assert_eq!(tape.changes(), points + marks + others, "seed {seed}");
+        let others = history.cuts().iter().count() + history.configurations().iter().count();
+        assert_eq!(history.changes(), points + marks + others, "seed {seed}");
     }
     assert!(
         seen[MarkClass::Leader as usize] > least(100) && seen[MarkClass::Commit as usize] > least(1000),
@@ -199,24 +199,24 @@ fn until_is_the_term_history_that_was_fed_only_so_far() {
         let (world, beside, _) = run_with_faults(plan, seed, off);
         assert!(beside.kept.len() > 3, "seed {seed}");
         for then in &beside.kept {
-            assert_eq!(beside.tape.until(then.events()), *then, "seed {seed} at {}", then.events());
+            assert_eq!(beside.history.until(then.events()), *then, "seed {seed} at {}", then.events());
         }
-        assert_eq!(beside.tape.until(world.events()), beside.tape);
-        assert_eq!(beside.tape.until(u64::MAX), beside.tape);
+        assert_eq!(beside.history.until(world.events()), beside.history);
+        assert_eq!(beside.history.until(u64::MAX), beside.history);
     }
 }
 
 /// Builds the term history of a run from its trace.
 fn term_history_of(run: &Run, begin: &World) -> TermHistory {
-    let mut tape = TermHistory::begin(begin);
+    let mut history = TermHistory::begin(begin);
     let mut violations = run.violations().iter().peekable();
     for event in run.events() {
-        tape.note(event);
+        history.note(event);
         while let Some(violation) = violations.next_if(|violation| violation.event == event.id) {
-            tape.note_violation(violation);
+            history.note_violation(violation);
         }
     }
-    tape
+    history
 }
 
 #[test]
@@ -229,13 +229,13 @@ fn who_joins_later_has_a_lane_from_then_on_and_none_before() {
     run.run_until(2_000_000);
     run.act(Action::Wipe { server: s(2) }).unwrap();
     let wiped = run.world().events();
-    let tape = term_history_of(&run, &begin);
-    let born: Vec<_> = tape.lanes().iter().map(|lane| lane.get(0).unwrap().after).collect();
+    let history = term_history_of(&run, &begin);
+    let born: Vec<_> = history.lanes().iter().map(|lane| lane.get(0).unwrap().after).collect();
     assert_eq!(born, [0, 0, 0, joined, wiped]);
-    assert_eq!(tape.lanes()[1].last().unwrap().what.life, ProcessStatus::Retired);
-    assert_eq!(tape.until(joined - 1).lanes().len(), 3);
-    assert_eq!(tape.until(wiped - 1).lanes().len(), 4);
-    assert_eq!(tape.until(wiped - 1).lanes()[1].last().unwrap().what.life, ProcessStatus::Up);
+    assert_eq!(history.lanes()[1].last().unwrap().what.life, ProcessStatus::Retired);
+    assert_eq!(history.until(joined - 1).lanes().len(), 3);
+    assert_eq!(history.until(wiped - 1).lanes().len(), 4);
+    assert_eq!(history.until(wiped - 1).lanes()[1].last().unwrap().what.life, ProcessStatus::Up);
 }
 
 #[test]
@@ -249,8 +249,8 @@ fn the_configuration_is_that_of_the_leader_of_the_latest_term() {
     run.act(Action::Change { change, at: None }).unwrap();
     let changed = run.world().events();
     run.run_until(3_000_000);
-    let tape = term_history_of(&run, &begin);
-    let known = tape.configurations();
+    let history = term_history_of(&run, &begin);
+    let known = history.configurations();
     assert_eq!(known.get(0).unwrap().what.configuration.voters, common::set("123"));
     let now = known.at(changed).unwrap();
     assert_eq!((now.after, now.what.configuration.voters), (changed, common::set("12")));
@@ -263,19 +263,19 @@ fn a_violated_property_is_marked_where_it_comes_to_light() {
     let mut seen = 0;
     for seed in 0..10 {
         let (world, beside, _) = run_with_faults(FaultPlan::Figure2, seed, off);
-        let tape = &beside.tape;
-        let marked: Vec<_> = tape.marks(MarkClass::Violation).iter().copied().collect();
+        let history = &beside.history;
+        let marked: Vec<_> = history.marks(MarkClass::Violation).iter().copied().collect();
         let known = beside.checker.violations();
         assert_eq!(marked.len(), known.len());
         for (SeriesPoint { after, at_us, what }, violation) in marked.iter().zip(known) {
             assert_eq!((*after, *at_us), (violation.event.0 + 1, violation.at_us));
             let server = violation.servers.iter().next();
             assert_eq!(*what, MarkKind::Violation { property: violation.property, server });
-            assert_eq!(tape.find(MarkClass::Violation, *after - 1, true).unwrap().after, *after);
-            assert_eq!(tape.find(MarkClass::Violation, *after + 1, false).unwrap().after, *after);
+            assert_eq!(history.find(MarkClass::Violation, *after - 1, true).unwrap().after, *after);
+            assert_eq!(history.find(MarkClass::Violation, *after + 1, false).unwrap().after, *after);
         }
-        assert_eq!(tape.find(MarkClass::Violation, world.events(), true), None);
-        assert_eq!(tape.find(MarkClass::Violation, 0, false), None);
+        assert_eq!(history.find(MarkClass::Violation, world.events(), true), None);
+        assert_eq!(history.find(MarkClass::Violation, 0, false), None);
         seen += marked.len();
     }
     assert!(seen > 5, "{seen}");
@@ -289,12 +289,15 @@ fn cuts_begin_and_end() {
     run.run_until(10_000);
     run.act(groups("1 23")).unwrap_err();
     run.act(Action::Heal).unwrap();
-    let tape = term_history_of(&run, &begin);
-    assert_eq!(tape.lanes()[0].get(0).unwrap().what.role, RoleName::Leader);
-    let cuts: Vec<_> = tape.cuts().iter().map(|cut| (cut.at_us, cut.what[0], cut.what[1])).collect();
+    let history = term_history_of(&run, &begin);
+    assert_eq!(history.lanes()[0].get(0).unwrap().what.role, RoleName::Leader);
+    let cuts: Vec<_> = history.cuts().iter().map(|cut| (cut.at_us, cut.what[0], cut.what[1])).collect();
     assert_eq!(cuts, [(0, common::set("23"), common::set("1")), (10_000, common::set(""), common::set(""))]);
     let refused = |mark: &SeriesPoint<MarkKind>| matches!(mark.what, MarkKind::Action { refused: true, .. });
-    assert_eq!(tape.marks(MarkClass::Action).iter().map(refused).collect::<Vec<_>>(), [false, true, false]);
+    assert_eq!(
+        history.marks(MarkClass::Action).iter().map(refused).collect::<Vec<_>>(),
+        [false, true, false]
+    );
 }
 
 #[test]
@@ -306,9 +309,9 @@ fn an_hour_of_five_busy_servers_takes_little_more_than_a_megabyte() {
     let mut world = World::new(&setup);
     let mut taping = HistoryRecorder(TermHistory::begin(&world));
     world.run_until(360_000_000, &mut taping);
-    let tape = taping.0;
-    assert!(tape.marks(MarkClass::Commit).len() > 3_000, "{}", tape.marks(MarkClass::Commit).len());
-    assert!(tape.bytes() < 150_000, "{} bytes for {} events", tape.bytes(), tape.events());
+    let history = taping.0;
+    assert!(history.marks(MarkClass::Commit).len() > 3_000, "{}", history.marks(MarkClass::Commit).len());
+    assert!(history.bytes() < 150_000, "{} bytes for {} events", history.bytes(), history.events());
 }
 
 struct HistoryRecorder(TermHistory);

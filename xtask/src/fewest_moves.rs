@@ -22,16 +22,16 @@ pub fn update_lessons() -> TaskResult {
     let folder = project::root().join(LESSONS);
     let mut changed = 0;
     for path in project::files(&folder.join(SEARCHED), ".md") {
-        let Some(said) = par_of(&project::read(&path)?) else { continue };
+        let Some(declared) = par_of(&project::read(&path)?) else { continue };
         let name = path.file_name().unwrap_or_default();
         let mut search = command(&program);
         search.args(["lesson", "par"]).arg(&path);
         let found = output(&mut search).and_then(|text| par_of(&text));
         let found = found.ok_or_else(|| format!("`{}` has found no par.", line(&search)))?;
         println!("{:<24} {found}", name.to_string_lossy());
-        if found != said {
+        if found != declared {
             changed += 1;
-            println!("  It was {said}.");
+            println!("  It was {declared}.");
             for lesson in project::files(&folder, ".md").iter().filter(|file| file.file_name() == Some(name))
             {
                 correct(lesson, &found)?;

@@ -102,11 +102,11 @@ fn find_cycles_in(folder: &[String], sources: &[ModuleImports]) -> Vec<String> {
         doors.keys().map(|room| (room, transitive_imports(room, &doors))).collect();
     let is_ring =
         |a: &String, b: &String| reach[a].contains(b) && reach.get(b).is_some_and(|from| from.contains(a));
-    let mut told = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     let mut rings = Vec::new();
     for room in doors.keys() {
         let ring: Vec<&str> = doors.keys().filter(|other| is_ring(room, other)).map(String::as_str).collect();
-        if ring.len() > 1 && told.insert(ring.clone()) {
+        if ring.len() > 1 && reported.insert(ring.clone()) {
             rings.push(format!(
                 "`{}`: {} import each other: {}",
                 folder.join("::"),

@@ -20,17 +20,17 @@ type ArgumentsByMessage = BTreeMap<String, BTreeSet<String>>;
 pub fn check() -> TaskResult {
     let root = project::root();
     let mut faults = Vec::new();
-    let mut said: Vec<(String, SayMacroCall)> = Vec::new();
+    let mut say_calls: Vec<(String, SayMacroCall)> = Vec::new();
     for (path, text) in project::sources()? {
         let (file, calls) = (path.display(), calls(&tokens(&text)));
-        said.extend(calls.into_iter().map(|call| (format!("{file}:{}", call.line), call)));
+        say_calls.extend(calls.into_iter().map(|call| (format!("{file}:{}", call.line), call)));
     }
 
     let mut english = language(ENGLISH, &mut faults)?;
     // A term, such as `-commitIndex`, is used by messages and not by the code.
     let referenced = names_in(&catalogue::language(ENGLISH)?.concat(), None, |_| true);
     english.retain(|name, _| !(name.starts_with('-') && referenced.contains(name)));
-    faults.extend(differences(&said, &english));
+    faults.extend(differences(&say_calls, &english));
     let built_in: String = project::rust_files(BUILT_IN)?.into_iter().map(|(_, text)| text).collect();
     for code in catalogue::languages()? {
         for path in project::files_in(&root.join(FOLDER).join(&code), ".ftl") {
@@ -92,9 +92,9 @@ pub fn print_untested(file: &str) -> TaskResult {
 /// formats every message directly.
 fn not_in<'a>(record: &str, all: &'a ArgumentsByMessage) -> Vec<&'a str> {
     let lines = record.lines().filter_map(|line| line.split_once(' '));
-    let said: BTreeSet<&str> =
+    let used: BTreeSet<&str> =
         lines.filter(|(_, by)| !by.starts_with("locale-")).map(|(name, _)| name).collect();
-    all.keys().map(String::as_str).filter(|name| !said.contains(name)).collect()
+    all.keys().map(String::as_str).filter(|name| !used.contains(name)).collect()
 }
 
 /// Lists a translation's missing and extra messages and arguments. It may omit an argument that English uses
@@ -137,10 +137,10 @@ fn language(name: &str, faults: &mut Vec<String>) -> TaskResult<ArgumentsByMessa
 }
 
 /// Lists the messages and arguments that only the code has, or only the catalogue.
-fn differences(said: &[(String, SayMacroCall)], catalogue: &ArgumentsByMessage) -> Vec<String> {
+fn differences(say_calls: &[(String, SayMacroCall)], catalogue: &ArgumentsByMessage) -> Vec<String> {
     let mut faults = Vec::new();
     let mut used: BTreeSet<&str> = BTreeSet::new();
-    for (place, call) in said {
+    for (place, call) in say_calls {
         let name = call.name.as_str();
         let Some(wanted) = catalogue.get(name) else {
             faults.push(format!("{place}: the catalogue has no message `{name}`."));

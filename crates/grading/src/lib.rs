@@ -85,7 +85,7 @@ impl ClassGrades {
     /// # Errors
     /// Why nothing can be graded against this lesson.
     pub fn new(file: &str, text: &str) -> Result<ClassGrades, String> {
-        let (lesson, presentation) = parse_presented(text).map_err(|flaws| flaws[0].to_string())?;
+        let (lesson, presentation) = parse_presented(text).map_err(|errors| errors[0].to_string())?;
         if presentation.is_assignment {
             return Err(say!("grade-students-copy").into());
         }
@@ -93,7 +93,7 @@ impl ClassGrades {
         let identity = LessonMatcher::of(file, text, &lesson, &presentation);
         let title = lesson.title.clone();
         let assignment =
-            AssignmentGrader::presented(lesson, presentation).map_err(|flaw| flaw.to_string())?;
+            AssignmentGrader::presented(lesson, presentation).map_err(|error| error.to_string())?;
         let (rows, addresses, totals) = Default::default();
         Ok(ClassGrades { assignment, rows, system_files: 0, title, addresses, identity, totals })
     }

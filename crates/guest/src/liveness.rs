@@ -139,7 +139,7 @@ fn diagnose_stall(
         );
         return match host.servers.get(&leader) {
             None => (JudgeCheck::AcceptMatchingEntries, id, with_hint(logs, say!("verdict-hint-reply"))),
-            Some(seat) if seat.observed.term.refusing.contains(&id) => (
+            Some(server_state) if server_state.observed.term.refusing.contains(&id) => (
                 JudgeCheck::RetryAfterMismatch,
                 leader,
                 with_hint(logs, say!("verdict-hint-go-back", server = id, leader)),
@@ -152,10 +152,11 @@ fn diagnose_stall(
         };
     }
 
-    let uncounted = host.servers.get(&leader).and_then(|seat| {
-        let is_low =
-            |(peer, matched): &(&ServerId, &i64)| **matched < seat.observed.acknowledged(**peer).0 as i64;
-        seat.state.matched.iter().find(is_low).filter(|_| own.commit() < index)
+    let uncounted = host.servers.get(&leader).and_then(|server_state| {
+        let is_low = |(peer, matched): &(&ServerId, &i64)| {
+            **matched < server_state.observed.acknowledged(**peer).0 as i64
+        };
+        server_state.state.matched.iter().find(is_low).filter(|_| own.commit() < index)
     });
     if let Some((peer, matched)) = uncounted {
         let what = say!("verdict-stall-match", leader, peer = *peer, matched = matched.to_string(), index);
@@ -178,13 +179,13 @@ fn diagnose_stall(
         return match host
             .servers
             .get(&id)
-            .map(|seat| seat.observed.term.leader_commit)
-            .filter(|told| *told >= index)
+            .map(|server_state| server_state.observed.term.leader_commit)
+            .filter(|leader_commit| *leader_commit >= index)
         {
-            Some(told) => (
+            Some(leader_commit) => (
                 JudgeCheck::FollowLeaderCommit,
                 id,
-                say!("verdict-stall-follower-commit", server = id, commit, index, told),
+                say!("verdict-stall-follower-commit", server = id, commit, index, told = leader_commit),
             ),
             None => (
                 JudgeCheck::SendCommitIndex,

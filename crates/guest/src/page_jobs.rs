@@ -102,11 +102,11 @@ impl JudgeJob {
     /// Splits the job into parts that can run in parallel.
     #[must_use]
     pub fn split(&self) -> Vec<JudgeJob> {
-        let storms = (0..FAULT_RUNS / FAULT_RUNS_PER_PART)
+        let fault_run_jobs = (0..FAULT_RUNS / FAULT_RUNS_PER_PART)
             .map(|nth| JudgeJob::Storms(nth * FAULT_RUNS_PER_PART..(nth + 1) * FAULT_RUNS_PER_PART));
         let parts = |&stage: &CourseStage| {
             if stage == CourseStage::Storm {
-                storms.clone().collect()
+                fault_run_jobs.clone().collect()
             } else {
                 vec![JudgeJob::Test(vec![stage])]
             }

@@ -199,7 +199,7 @@ impl ProtocolHost {
         if *call.input == raft::Input::Started {
             self.servers.insert(id, GuestServerState::new(disk, self.servers.get(&id)));
         }
-        let Some(mut seat) = self.servers.remove(&id) else {
+        let Some(mut server_state) = self.servers.remove(&id) else {
             return Err(JudgeFinding::new(
                 JudgeCheck::Protocol,
                 id,
@@ -207,11 +207,11 @@ impl ProtocolHost {
             ));
         };
 
-        let report = match self.input(call, &mut seat).filter(|input| self.is_in_stage(input)) {
-            Some(input) => self.handle_input(call, &mut seat, input, disk),
-            None => Ok(seat.report(call.world.servers().len() as u8)),
+        let report = match self.input(call, &mut server_state).filter(|input| self.is_in_stage(input)) {
+            Some(input) => self.handle_input(call, &mut server_state, input, disk),
+            None => Ok(server_state.report(call.world.servers().len() as u8)),
         };
-        self.servers.insert(id, seat);
+        self.servers.insert(id, server_state);
         report
     }
 
@@ -228,10 +228,10 @@ impl ProtocolHost {
         first <= self.stage || self.hello.uses != DeclaredExtensions::default()
     }
 
-    fn input(&mut self, call: &GuestCall, seat: &mut GuestServerState) -> Option<GuestInput> {
+    fn input(&mut self, call: &GuestCall, server_state: &mut GuestServerState) -> Option<GuestInput> {
         Some(match call.input {
             raft::Input::Started => GuestInput::Start,
-            raft::Input::Fired(timer) => GuestInput::Timer(seat.fire(*timer, call.world.now_us())?),
+            raft::Input::Fired(timer) => GuestInput::Timer(server_state.fire(*timer, call.world.now_us())?),
             raft::Input::Proposed(payloads) => GuestInput::Command(payloads.first()?.clone()),
             raft::Input::Received(message) => {
                 GuestInput::Message(self.incoming_message(message, call.event?)?)
@@ -259,7 +259,7 @@ impl ProtocolHost {
     fn encode_input(
         &mut self,
         call: &GuestCall,
-        seat: &GuestServerState,
+        server_state: &GuestServerState,
         input: &GuestInput,
         disk: &DurableState,
     ) -> String {
@@ -290,25 +290,28 @@ impl ProtocolHost {
             }
             GuestInput::Message(mail) => (
                 "message",
-                format!(r#""id":{},"from":"{}","message":{}"#, seat.inputs, mail.message.from, mail.json),
+                format!(
+                    r#""id":{},"from":"{}","message":{}"#,
+                    server_state.inputs, mail.message.from, mail.json
+                ),
             ),
         };
 
-        let now_ms = (world.now_us() + seat.ahead_us) as f64 / 1000.0;
+        let now_ms = (world.now_us() + server_state.ahead_us) as f64 / 1000.0;
         format!(r#"{{"in":"{kind}","to":"{id}","nowMs":{now_ms},{fields}}}"#)
     }
 
     fn handle_input(
         &mut self,
         call: &GuestCall,
-        seat: &mut GuestServerState,
+        server_state: &mut GuestServerState,
         input: GuestInput,
         disk: &DurableState,
     ) -> Result<GuestStepResult, JudgeFinding> {
         let (id, at_us) = (call.server, call.world.now_us());
-        seat.inputs += 1;
-        let line = self.encode_input(call, seat, &input, disk);
-        let (before, printed) = (seat.state.clone(), String::new());
+        server_state.inputs += 1;
+        let line = self.encode_input(call, server_state, &input, disk);
+        let (before, printed) = (server_state.state.clone(), String::new());
         let mut turn = GuestExchange {
             event: call.id,
             at_us,
@@ -320,9 +323,9 @@ impl ProtocolHost {
             line: None,
         };
 
-        let step = self.exchange(&line, &mut turn, seat, disk);
+        let step = self.exchange(&line, &mut turn, server_state, disk);
         let report = step.as_ref().map_err(JudgeFinding::clone).and_then(|step| {
-            self.report(step, seat, call.world)
+            self.report(step, server_state, call.world)
                 .map_err(|what| self.handler_finding(&turn, JudgeCheck::Protocol, what))
         });
         turn.step = step.ok();
@@ -335,13 +338,13 @@ impl ProtocolHost {
     }
 
     fn handler_finding(&self, turn: &GuestExchange, check: JudgeCheck, what: String) -> JudgeFinding {
-        let said = say!(
+        let message = say!(
             "verdict-in-handler",
             handler = handler(&turn.input),
             input = self.describe_input(turn),
             what
         );
-        JudgeFinding::new(check, turn.server, said.into())
+        JudgeFinding::new(check, turn.server, message.into())
     }
 
     fn describe_input(&self, turn: &GuestExchange) -> String {
@@ -352,7 +355,7 @@ impl ProtocolHost {
         &mut self,
         line: &str,
         turn: &mut GuestExchange,
-        seat: &GuestServerState,
+        server_state: &GuestServerState,
         disk: &DurableState,
     ) -> Result<GuestStep, JudgeFinding> {
         if self.exchanges.len() >= STEPS_MAX || self.answers.0.len() >= TICKS_MAX {
@@ -365,7 +368,7 @@ impl ProtocolHost {
         turn.printed = answer["printed"].as_str().unwrap_or_default().chars().take(PRINTED_MAX).collect();
         turn.line = answer["error"]["line"].as_u64();
 
-        let after = self.codec.read_state(&answer, &seat.state);
+        let after = self.codec.read_state(&answer, &server_state.state);
         // With a nextIndex below 1, the handler may crash or send an invalid request. Report that cause
         // instead of the symptom.
         let is_before_log =
@@ -377,7 +380,8 @@ impl ProtocolHost {
         }
 
         let read = after.and_then(|after| {
-            let (id, step, input, open) = (turn.server, seat.inputs, &turn.input, &seat.observed.open);
+            let (id, step, input, open) =
+                (turn.server, server_state.inputs, &turn.input, &server_state.observed.open);
             let mut sender = SenderContext { id, term: after.term, step, input, open, answered: Vec::new() };
             let effects = self.codec.read_effects(&answer, &mut sender, disk);
             Ok((after, if has_known_cause { effects.unwrap_or_default() } else { effects? }))
@@ -387,12 +391,12 @@ impl ProtocolHost {
         };
         let (after, effects) = read.map_err(invalid)?;
 
-        let (server, input, before) = (turn.server, turn.input.clone(), seat.state.clone());
-        let (number, at_us) = (seat.inputs, turn.at_us + seat.ahead_us);
+        let (server, input, before) = (turn.server, turn.input.clone(), server_state.state.clone());
+        let (number, at_us) = (server_state.inputs, turn.at_us + server_state.ahead_us);
         Ok(GuestStep { server, number, at_us, input, before, after, disk: disk.clone(), effects })
     }
 
-    fn judge(&mut self, step: &GuestStep, seat: &mut GuestServerState, world: &World) {
+    fn judge(&mut self, step: &GuestStep, server_state: &mut GuestServerState, world: &World) {
         let context = JudgeContext {
             servers: world.servers().len() as u8,
             uses: self.hello.uses,
@@ -404,7 +408,7 @@ impl ProtocolHost {
             committed: self.committed,
         };
 
-        for finding in judge(step, context, &mut seat.observed) {
+        for finding in judge(step, context, &mut server_state.observed) {
             if finding.check.stage() <= self.stage {
                 self.record(finding);
             } else {
@@ -418,14 +422,14 @@ impl ProtocolHost {
     fn report(
         &mut self,
         step: &GuestStep,
-        seat: &mut GuestServerState,
+        server_state: &mut GuestServerState,
         world: &World,
     ) -> Result<GuestStepResult, String> {
-        self.judge(step, seat, world);
+        self.judge(step, server_state, world);
 
-        seat.state = step.after.clone();
+        server_state.state = step.after.clone();
         let log = suffix(&step.before.log, &step.after.log);
-        let mut report = GuestStepResult { log, ..seat.report(world.servers().len() as u8) };
+        let mut report = GuestStepResult { log, ..server_state.report(world.servers().len() as u8) };
 
         // Until the stage that teaches persistence, the server's state is saved automatically.
         let (hard, log) = if self.stage >= CourseStage::Survive {
@@ -435,7 +439,7 @@ impl ProtocolHost {
         };
         // The property checker treats a reported vote as final, so hide one that is neither saved nor
         // revealed: a crash may undo it.
-        if hard != report.hard && !seat.observed.term.has_revealed_vote {
+        if hard != report.hard && !server_state.observed.term.has_revealed_vote {
             report.hard.voted_for = None;
         }
         let log = suffix(&step.disk.log, log);
@@ -450,7 +454,7 @@ impl ProtocolHost {
 
         let (seed, server) = (world.setup().seed, u64::from(step.server.number()));
         let draw = |nth| sample(seed, SamplePurpose::ElectionTimeout, nth + 1, server, step.at_us);
-        report.effects.extend(seat.translate_effects(step, draw)?);
+        report.effects.extend(server_state.translate_effects(step, draw)?);
 
         // Sort by receiver, so that the iteration order of the server's map of peers does not affect the run.
         let mut sent: Vec<&GuestMessage> = step.sent().collect();

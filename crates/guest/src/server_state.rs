@@ -43,7 +43,7 @@ impl GuestServerState {
             observed: ServerObservations::default(),
             inputs: 0,
             timers: BTreeMap::new(),
-            ahead_us: earlier.map_or(0, |seat| seat.ahead_us),
+            ahead_us: earlier.map_or(0, |server_state| server_state.ahead_us),
         }
     }
 

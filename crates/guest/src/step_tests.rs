@@ -76,10 +76,10 @@ fn first_server() -> ServerId {
 }
 
 impl StepTestRunner {
-    fn new(examinee: GuestUnderTest, drill: &StepTest, has_guest: bool) -> StepTestRunner {
+    fn new(examinee: GuestUnderTest, step_test: &StepTest, has_guest: bool) -> StepTestRunner {
         let guest = first_server();
-        let seats: ServerSet = has_guest.then_some(guest).into_iter().collect();
-        let trial = GuestTestRun::new(examinee, &drill.setup, &drill.start, seats, true);
+        let guest_ids: ServerSet = has_guest.then_some(guest).into_iter().collect();
+        let trial = GuestTestRun::new(examinee, &step_test.setup, &step_test.start, guest_ids, true);
         let mut table = StepTestRunner { trial, guest, in_flight: BTreeMap::new(), is_stuck: false };
         table.name_messages(0);
         table
@@ -139,7 +139,7 @@ impl StepTestRunner {
 
         // Fire timers until the server has done its deferred work, such as a late reply, so that this counts
         // as part of the move.
-        while self.with_guest_server(|seat| seat.observed.has_obligations()) == Some(true)
+        while self.with_guest_server(|server_state| server_state.observed.has_obligations()) == Some(true)
             && self.fire_next(false)
         {}
         self.name_messages(number);
@@ -156,8 +156,9 @@ impl StepTestRunner {
     /// Fires the next timer of the server under test. Returns whether there was one.
     fn fire_next(&mut self, may_time_out: bool) -> bool {
         let may_time_out = may_time_out || self.trial.timing().polls;
-        let timer =
-            self.with_guest_server(|seat| seat.next_timer(|timer| may_time_out || timer != Timer::Election));
+        let timer = self.with_guest_server(|server_state| {
+            server_state.next_timer(|timer| may_time_out || timer != Timer::Election)
+        });
         timer.flatten().is_some_and(|timer| self.trial.act(Action::Fire { server: self.guest, timer }))
     }
 
@@ -166,14 +167,15 @@ impl StepTestRunner {
         // Jumping the clock saves most ticks of a server that polls a deadline. A server that counts ticks
         // still gets them all.
         let pause_us = if leads { timing.shortest_us / 2 } else { timing.longest_us };
-        let Some(until_us) = self.with_guest_server(|seat| {
-            seat.ahead_us += if timing.polls { pause_us } else { 0 };
-            seat.ahead_us + WAITED_TIMEOUTS * timing.longest_us
+        let Some(until_us) = self.with_guest_server(|server_state| {
+            server_state.ahead_us += if timing.polls { pause_us } else { 0 };
+            server_state.ahead_us + WAITED_TIMEOUTS * timing.longest_us
         }) else {
             return;
         };
 
-        while self.with_guest_server(|seat| seat.ahead_us < until_us) == Some(true) && self.fire_next(!leads)
+        while self.with_guest_server(|server_state| server_state.ahead_us < until_us) == Some(true)
+            && self.fire_next(!leads)
         {
             self.name_messages(number);
             if self.trial.has_timed_out() || leads && self.in_flight.keys().any(|it| it.number == number) {
@@ -212,8 +214,8 @@ struct MoveRecorder {
 }
 
 impl MoveRecorder {
-    fn new(examinee: GuestUnderTest, drill: &StepTest, has_guest: bool) -> MoveRecorder {
-        MoveRecorder { runner: StepTestRunner::new(examinee, drill, has_guest), moves: Vec::new() }
+    fn new(examinee: GuestUnderTest, step_test: &StepTest, has_guest: bool) -> MoveRecorder {
+        MoveRecorder { runner: StepTestRunner::new(examinee, step_test, has_guest), moves: Vec::new() }
     }
 
     fn play(&mut self, step: StepTestMove) {
@@ -250,8 +252,8 @@ impl MoveRecorder {
         }
     }
 
-    fn finish(self, drill: StepTest) -> (StepTest, GuestTestRun) {
-        (StepTest { moves: self.moves, ..drill }, self.runner.trial)
+    fn finish(self, step_test: StepTest) -> (StepTest, GuestTestRun) {
+        (StepTest { moves: self.moves, ..step_test }, self.runner.trial)
     }
 }
 
@@ -269,8 +271,8 @@ impl StepTest {
     /// Returns the shortest variant found of this test that breaks `check` with an ambiguity of at most
     /// `doubt`.
     pub fn shrink(mut self, examinee: GuestUnderTest, check: JudgeCheck, doubt: usize) -> StepTest {
-        let fails = |drill: &StepTest| {
-            drill
+        let fails = |step_test: &StepTest| {
+            step_test
                 .replay(examinee)
                 .host()
                 .finding

@@ -280,9 +280,9 @@ impl<'a> GuestTestSuite<'a> {
 
         let alike =
             failing.iter().filter(|(it, ..)| (it.check, it.ambiguity) == (best.check, best.ambiguity));
-        let shrunk = alike.take(FAILURES_SHRUNK).map(|(finding, drill, _)| {
+        let shrunk = alike.take(FAILURES_SHRUNK).map(|(finding, step_test, _)| {
             self.reproduce_failure(stage, say!("verdict-test-drill").into(), finding, |it| {
-                drill.clone().shrink(it, finding.check, finding.ambiguity).replay(it)
+                step_test.clone().shrink(it, finding.check, finding.ambiguity).replay(it)
             })
         });
         outcome.failure = shrunk.min_by_key(|failure| (failure.script.is_empty(), failure.inputs));
@@ -337,8 +337,8 @@ impl<'a> GuestTestSuite<'a> {
             },
         );
 
-        if let Some((seed, (finding, storm, _))) = failing {
-            let shrunk = |it: GuestUnderTest| storm.shrink(it, finding.check).replay(it);
+        if let Some((seed, (finding, fault_run, _))) = failing {
+            let shrunk = |it: GuestUnderTest| fault_run.shrink(it, finding.check).replay(it);
             tally.outcome.failure = Some(self.reproduce_failure(
                 CourseStage::Storm,
                 say!("verdict-test-storm", seed).into(),
@@ -377,9 +377,9 @@ impl<'a> GuestTestSuite<'a> {
                 !lock(examinee.guest).is_broken && progress(GuestTestKind::FaultRun, *seed, COST_FAULT_RUNS)
             });
             seeds.find_map(|seed| {
-                let (storm, trial) = GuestFaultRun::sample(examinee, seed);
+                let (fault_run, trial) = GuestFaultRun::sample(examinee, seed);
                 violation(&trial)?;
-                let short = storm.shrink(examinee, JudgeCheck::Property).replay(examinee);
+                let short = fault_run.shrink(examinee, JudgeCheck::Property).replay(examinee);
                 let shown = |trial| Some(GuestTestFailure::of(trial, &violation(trial)?, String::new()));
                 shown(&short).or_else(|| shown(&trial))
             })
@@ -420,9 +420,10 @@ impl<'a> GuestTestSuite<'a> {
     pub fn test_fault_run(&self, seed: u64, shrinks: bool) -> StageOutcome {
         let mut tally = StageOutcomeBuilder::default();
         tally.outcome.storms = 1;
-        if let Some((finding, storm, _)) = tally.add(self.play_fault_run(seed)) {
-            let play =
-                |it: GuestUnderTest| if shrinks { storm.shrink(it, finding.check) } else { storm }.replay(it);
+        if let Some((finding, fault_run, _)) = tally.add(self.play_fault_run(seed)) {
+            let play = |it: GuestUnderTest| {
+                if shrinks { fault_run.shrink(it, finding.check) } else { fault_run }.replay(it)
+            };
             tally.outcome.failure = Some(self.reproduce_failure(
                 CourseStage::Storm,
                 say!("verdict-test-storm", seed).into(),

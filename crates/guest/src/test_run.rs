@@ -73,18 +73,18 @@ pub fn empty_followers(servers: u8) -> Vec<ServerShorthand> {
 }
 
 impl GuestTestRun {
-    /// Starts a cluster in the state `start`. The servers in `seats` run the code under test, and boot from
+    /// Starts a cluster in the state `start`. The servers in `guest_ids` run the code under test, and boot from
     /// their disks.
     pub fn new(
         examinee: GuestUnderTest,
         setup: &Setup,
         start: &[ServerShorthand],
-        seats: ServerSet,
+        guest_ids: ServerSet,
         is_manual: bool,
     ) -> GuestTestRun {
         let mut start = start.to_vec();
         let committed = start.iter().map(|state| state.commit).max().unwrap_or_default();
-        for state in start.iter_mut().filter(|state| seats.contains(state.server)) {
+        for state in start.iter_mut().filter(|state| guest_ids.contains(state.server)) {
             (state.role, state.commit) = (None, Default::default());
         }
 
@@ -93,7 +93,7 @@ impl GuestTestRun {
             ProtocolHost::new(examinee, start.len() as u8, committed),
             world,
             start,
-            seats,
+            guest_ids,
             is_manual,
         )
     }
@@ -111,23 +111,23 @@ impl GuestTestRun {
 }
 
 impl<H: GuestHost> GuestTestRun<H> {
-    /// Connects the servers in `seats` to `host`, and boots them. `world` must be in the state `start`.
+    /// Connects the servers in `guest_ids` to `host`, and boots them. `world` must be in the state `start`.
     pub fn begin(
         host: H,
         mut world: World,
         start: Vec<ServerShorthand>,
-        seats: ServerSet,
+        guest_ids: ServerSet,
         is_manual: bool,
     ) -> GuestTestRun<H> {
         let host = Arc::new(SharedHost(Mutex::new(host)));
-        world.attach_guests(seats, Arc::clone(&host) as _);
+        world.attach_guests(guest_ids, Arc::clone(&host) as _);
         let watcher = TestRunObserver { checker: PropertyChecker::new(&world), host };
         let mut trial = GuestTestRun { world, watcher, start, actions: Vec::new() };
 
         if is_manual {
             trial.act(Action::Manual { on: true });
         }
-        for server in seats.iter() {
+        for server in guest_ids.iter() {
             trial.act(Action::Restart { server });
         }
         trial

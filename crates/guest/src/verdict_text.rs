@@ -31,9 +31,9 @@ pub fn in_braces(items: impl Iterator<Item = TextArgument>) -> TextArgument {
 
 /// Makes a message show 1234 instead of 1,234. A number then still selects a variant such as `[0]`, but no
 /// plural.
-pub fn ungrouped(said: LocalizedText) -> LocalizedText {
-    let mut plain = LocalizedText::new(said.name());
-    for (name, arg) in said.args() {
+pub fn ungrouped(message: LocalizedText) -> LocalizedText {
+    let mut plain = LocalizedText::new(message.name());
+    for (name, arg) in message.args() {
         plain.set(
             name,
             if let TextArgument::Number(number) = arg { number.to_string().into() } else { arg.clone() },

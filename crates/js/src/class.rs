@@ -55,9 +55,9 @@ struct JsRunPosition {
 impl DivergenceReport {
     /// Returns the report for the current branch, or `None` if there is nothing to report.
     fn of(timeline: &Timeline) -> Option<DivergenceReport> {
-        let standing = timeline.branch().replay_status();
+        let status = timeline.branch().replay_status();
         let semantics = timeline.branch().recorded_semantics();
-        let places = match standing {
+        let places = match status {
             ReplayStatus::Differs(differs) => Some((differs.same_until, differs.by)),
             _ => None,
         };
@@ -65,7 +65,7 @@ impl DivergenceReport {
             |RunPosition { events, at_us }: RunPosition| JsRunPosition { events, ms: at_us as f64 / 1000.0 };
         let (same_until, by) = places.map(|(same_until, by)| (spot(same_until), spot(by))).unzip();
         Some(DivergenceReport {
-            sentence: explain::describe_replay_status(standing, semantics)?,
+            sentence: explain::describe_replay_status(status, semantics)?,
             semantics,
             same_until,
             by,
@@ -216,9 +216,9 @@ impl Core {
     pub fn run_until(&mut self, goal: &JsValue, within_ms: &JsValue) -> Result<bool, JsValue> {
         let until_us = self.time_after(within_ms, "withinMs")?;
 
-        let mut lookout = GoalMonitor::new(self.goal(goal)?);
+        let mut monitor = GoalMonitor::new(self.goal(goal)?);
         loop {
-            if lookout.observe(&(self.timeline.run().world(), self.timeline.run().checker())) {
+            if monitor.observe(&(self.timeline.run().world(), self.timeline.run().checker())) {
                 return Ok(true);
             }
             if !self.step_by(until_us)? {

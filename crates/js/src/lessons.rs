@@ -25,8 +25,8 @@ struct CheckedLesson {
 /// Checks the lesson in a file's bytes.
 #[wasm_bindgen(js_name = checkLesson)]
 pub fn check_lesson(bytes: &[u8], is_assignment: bool) -> JsResult {
-    let refused = |flaws: Vec<LessonError>| CheckedLesson {
-        flaws: flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect(),
+    let refused = |errors: Vec<LessonError>| CheckedLesson {
+        flaws: errors.iter().map(|error| (error.line, error.sentence())).collect(),
         ..CheckedLesson::default()
     };
     plain(&checked(bytes, is_assignment).unwrap_or_else(refused))
@@ -41,9 +41,9 @@ pub fn read_text(bytes: &[u8], bytes_max: usize) -> Option<String> {
 fn checked(bytes: &[u8], is_assignment: bool) -> Result<CheckedLesson, Vec<LessonError>> {
     let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
     let (lesson, presentation) = parse_presented(&text)?;
-    let flaws = judge_presented(&lesson, &presentation);
-    if !flaws.is_empty() {
-        return Err(flaws);
+    let errors = judge_presented(&lesson, &presentation);
+    if !errors.is_empty() {
+        return Err(errors);
     }
 
     let text = if is_assignment { without_solutions(&text)? } else { text };

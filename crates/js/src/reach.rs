@@ -85,7 +85,7 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
     let explore::ReachabilityAnswer { state: states, steps, objections, choices, .. } =
         explore::check_reachability(&pattern);
     let start = explore::new_manual_run(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
-    let told = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
+    let with_choices = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
     let reached = ReachabilityResult {
         recording: None,
         steps: Vec::new(),
@@ -93,20 +93,23 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
         sentence: String::new(),
     };
     if !objections.is_empty() {
-        return Ok(ReachabilityResult { sentence: told(format!("{}.", notation::unreachable())), ..reached });
+        return Ok(ReachabilityResult {
+            sentence: with_choices(format!("{}.", notation::unreachable())),
+            ..reached
+        });
     }
 
-    let (gestures, sentence) = match steps {
-        Some(gestures) => (gestures, say!("goal-run-constructed")),
+    let (search_steps, sentence) = match steps {
+        Some(search_steps) => (search_steps, say!("goal-run-constructed")),
         None => {
             let search = bounded_search(&states, limits)?;
             let found = explore::search(&search, |_| true);
             let states = found.progress.states;
             match found.run.clone() {
-                Some(gestures) => (gestures, say!("goal-run-shortest", states)),
+                Some(search_steps) => (search_steps, say!("goal-run-shortest", states)),
                 None => {
                     return Ok(ReachabilityResult {
-                        sentence: told(not_found(&search, &found).into()),
+                        sentence: with_choices(not_found(&search, &found).into()),
                         ..reached
                     });
                 }
@@ -114,18 +117,23 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
         }
     };
 
-    let (recording, steps) = replayed(start, &states, &gestures)?;
-    Ok(ReachabilityResult { recording: Some(recording), steps, sentence: told(sentence.into()), ..reached })
+    let (recording, steps) = replayed(start, &states, &search_steps)?;
+    Ok(ReachabilityResult {
+        recording: Some(recording),
+        steps,
+        sentence: with_choices(sentence.into()),
+        ..reached
+    })
 }
 
 /// Replays the steps that a search found. Returns the recording, and a description of each step.
 fn replayed(
     start: Run,
     states: &[notation::ServerShorthand],
-    gestures: &[SearchStep],
+    search_steps: &[SearchStep],
 ) -> Result<(Recording, Vec<String>), String> {
     let mut steps = Vec::new();
-    let run = explore::replay_to_state(start, states, Granularity::Gesture, gestures, |_, step| {
+    let run = explore::replay_to_state(start, states, Granularity::Gesture, search_steps, |_, step| {
         steps.push(format!("{step}."))
     });
     let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;

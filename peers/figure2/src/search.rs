@@ -179,12 +179,12 @@ impl<'a> Search<'a> {
         let mut place = from;
         while place < to {
             let state = self.packer.unpack(self.store.bytes(place));
-            for gesture in enabled_steps(self.setup, &state) {
-                let (next, violated) = apply(self.setup, &state, &gesture);
-                let news = violated.and(self.missing);
-                if !news.is_empty() {
-                    self.violations.extend(news.iter().map(|property| (property, place)));
-                    self.missing = self.missing.without(news);
+            for step in enabled_steps(self.setup, &state) {
+                let (next, violated) = apply(self.setup, &state, &step);
+                let newly_violated = violated.and(self.missing);
+                if !newly_violated.is_empty() {
+                    self.violations.extend(newly_violated.iter().map(|property| (property, place)));
+                    self.missing = self.missing.without(newly_violated);
                     if self.missing.is_empty() || matches!(self.setup.wanted, SearchGoal::AnyOf(_)) {
                         return Some(StopReason::Found);
                     }
@@ -219,15 +219,15 @@ impl<'a> Search<'a> {
         let (mut state, mut way) = (ClusterState::new(), Vec::new());
         for place in places.iter().rev().skip(1) {
             let mut offered = enabled_steps(self.setup, &state).into_iter();
-            let step = offered.find_map(|gesture| {
-                let next = apply(self.setup, &state, &gesture).0;
-                (packer.pack(&next) == self.store.bytes(*place)).then_some((gesture, next))
+            let step = offered.find_map(|search_step| {
+                let next = apply(self.setup, &state, &search_step).0;
+                (packer.pack(&next) == self.store.bytes(*place)).then_some((search_step, next))
             });
-            let Some((gesture, next)) = step else { break };
-            way.push(gesture);
+            let Some((search_step, next)) = step else { break };
+            way.push(search_step);
             state = next;
         }
-        let violates = |gesture: &SearchStep| apply(self.setup, &state, gesture).1.has(property);
+        let violates = |search_step: &SearchStep| apply(self.setup, &state, search_step).1.has(property);
         way.extend(enabled_steps(self.setup, &state).into_iter().find(violates));
         way
     }

@@ -87,13 +87,9 @@ pub fn enabled_steps(setup: &SearchConfig, state: &ClusterState) -> Vec<SearchSt
 }
 
 /// Applies one of the [`enabled_steps`]. Returns the next state, and the properties that the step violated.
-pub fn apply(
-    setup: &SearchConfig,
-    state: &ClusterState,
-    gesture: &SearchStep,
-) -> (ClusterState, PropertySet) {
+pub fn apply(setup: &SearchConfig, state: &ClusterState, step: &SearchStep) -> (ClusterState, PropertySet) {
     let mut cluster = Cluster::new(setup.rules, setup.servers, state.clone());
-    match *gesture {
+    match *step {
         SearchStep::TimeOut(id) => cluster.time_out(id),
         SearchStep::Restart(id) => cluster.restart(id),
         SearchStep::Request(id) => cluster.request(id),

@@ -329,12 +329,12 @@ mod tests {
             let mut state = ClusterState::new();
             for step in 0..steps {
                 let offered = enabled_steps(setup, &state);
-                let Some(gesture) =
+                let Some(search_step) =
                     offered.get((start * 31 + step * 17 + step * step * start) % offered.len())
                 else {
                     break;
                 };
-                state = apply(setup, &state, gesture).0;
+                state = apply(setup, &state, search_step).0;
                 look(&state);
             }
         }

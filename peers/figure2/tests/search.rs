@@ -118,10 +118,10 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_step_violates() {
         let setup = without(&[rule], if is_long() { 9 } else { 8 });
         for (property, run) in search(&setup).unwrap().violations {
             let mut state = ClusterState::new();
-            for (place, gesture) in run.iter().enumerate() {
-                assert!(enabled_steps(&setup, &state).contains(gesture), "{gesture} is not offered");
-                let (next, violated) = apply(&setup, &state, gesture);
-                assert_eq!(violated.has(property), place + 1 == run.len(), "{}: {gesture}", property.name());
+            for (place, step) in run.iter().enumerate() {
+                assert!(enabled_steps(&setup, &state).contains(step), "{step} is not offered");
+                let (next, violated) = apply(&setup, &state, step);
+                assert_eq!(violated.has(property), place + 1 == run.len(), "{}: {step}", property.name());
                 state = next;
             }
         }
@@ -132,9 +132,9 @@ fn a_run_that_was_found_can_be_done_again_and_its_last_step_violates() {
 fn refusals_lead_a_leader_back_one_by_one_and_a_restart_forgets_what_is_volatile() {
     let setup = SearchConfig::default();
     let mut state = ClusterState::new();
-    let mut does = |gesture: SearchStep| {
-        assert!(enabled_steps(&setup, &state).contains(&gesture), "{gesture} is not offered");
-        state = apply(&setup, &state, &gesture).0;
+    let mut does = |step: SearchStep| {
+        assert!(enabled_steps(&setup, &state).contains(&step), "{step} is not offered");
+        state = apply(&setup, &state, &step).0;
         state.clone()
     };
     let passage = RpcDelivery::Whole;
@@ -215,7 +215,7 @@ fn a_search_step_has_a_sentence() {
     let setup = SearchConfig::default();
     let state = [SearchStep::TimeOut(0), ask]
         .iter()
-        .fold(ClusterState::new(), |state, gesture| apply(&setup, &state, gesture).0);
+        .fold(ClusterState::new(), |state, step| apply(&setup, &state, step).0);
     let release = enabled_steps(&setup, &state).pop().unwrap();
     assert_eq!(release.to_string(), "The vote of term 1 that S2 sent to S1 is released and arrives.");
 }

@@ -77,7 +77,7 @@ impl FaultPreset {
     /// Returns the preset that matches a world's settings, if any.
     #[must_use]
     pub fn of(world: &World) -> Option<&'static FaultPreset> {
-        FAULT_PRESETS.iter().find(|sea| sea.changes(world).is_empty())
+        FAULT_PRESETS.iter().find(|preset| preset.changes(world).is_empty())
     }
 
     /// Returns `others` with this preset's network and disks.
@@ -152,11 +152,11 @@ mod tests {
     use crate::sim::Setup;
     use crate::timeline::Run;
 
-    fn choose(run: &mut Run, sea: &FaultPreset) {
-        for action in sea.changes(run.world()) {
-            assert_eq!(run.act(action).err(), None, "{}", sea.name);
+    fn choose(run: &mut Run, preset: &FaultPreset) {
+        for action in preset.changes(run.world()) {
+            assert_eq!(run.act(action).err(), None, "{}", preset.name);
         }
-        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some(sea.name));
+        assert_eq!(FaultPreset::of(run.world()).map(|it| it.name), Some(preset.name));
     }
 
     #[test]

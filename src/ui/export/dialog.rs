@@ -77,27 +77,27 @@ fn ExportForm() -> Html {
     let run_store = use_run_store();
     let store = use_store(run_store.store::<ExportSettings>());
     let choice = store.read().clone();
-    let said = use_state(|| ExportStatus::Idle);
-    let desk = use_mut_ref(|| None);
+    let status = use_state(|| ExportStatus::Idle);
+    let job_slot = use_mut_ref(|| None);
     let room = use_node_ref();
     use_paused(&run_store);
     // Cancel a running export when the dialog closes.
-    use_effect_with((), clone!([desk], |()| move || worker_job::cancel(&desk)));
+    use_effect_with((), clone!([job_slot], |()| move || worker_job::cancel(&job_slot)));
 
     let last = use_view(|run_store| logs::source::extent(run_store).last);
     let ((first, end), columns_note) = settings::columns(choice.columns, *last);
     let shown = use_picture(&run_store, &choice, &room);
     let preview = shown.as_ref().and_then(|shown| shown.as_ref().ok());
     let src = use_svg_url(preview.map(|picture| picture.svg.clone()));
-    use_effect_with(choice.clone(), clone!([said], move |_| said.set(ExportStatus::Idle)));
+    use_effect_with(choice.clone(), clone!([status], move |_| status.set(ExportStatus::Idle)));
 
     let export = |to_clipboard: bool| {
-        clone!([run_store, choice, desk, said, room], move |_: MouseEvent| {
-            export(&run_store, &choice, room.cast(), &desk, &said, to_clipboard);
+        clone!([run_store, choice, job_slot, status, room], move |_: MouseEvent| {
+            export(&run_store, &choice, room.cast(), &job_slot, &status, to_clipboard);
         })
     };
-    let cancel = clone!([desk], move |_: MouseEvent| worker_job::cancel(&desk));
-    let busy = matches!(*said, ExportStatus::Busy(_));
+    let cancel = clone!([job_slot], move |_: MouseEvent| worker_job::cancel(&job_slot));
+    let busy = matches!(*status, ExportStatus::Busy(_));
     let end_us = recording(&run_store, &choice).end.at_us;
     let follows = use_view(|run_store| run_store.with_timeline(|timeline| !timeline.is_at_end()));
 
@@ -117,14 +117,14 @@ fn ExportForm() -> Html {
             </div>
             <div class="export-end">
                 <p role="status" class="export-said">
-                    { match &*said {
+                    { match &*status {
                         ExportStatus::Idle => html! { <span class="faint">{ say!("export-paused").into_html() }</span> },
                         ExportStatus::Busy(_) => html! { say!("export-writing") },
                         ExportStatus::Done(text) => html! { text },
                         ExportStatus::Failed(text) => html! { <span class="trouble">{ text }</span> },
                     } }
                 </p>
-                if let ExportStatus::Busy(at_us) = *said {
+                if let ExportStatus::Busy(at_us) = *status {
                     <progress max={end_us.to_string()} value={at_us.to_string()} aria-label={say!("export-progress").to_string()}></progress>
                 }
                 <div class="group">
@@ -165,25 +165,25 @@ fn export(
     run_store: &RunStore,
     choice: &ExportSettings,
     room: Option<Element>,
-    desk: &ExportJobSlot,
-    said: &UseStateHandle<ExportStatus>,
+    job_slot: &ExportJobSlot,
+    status: &UseStateHandle<ExportStatus>,
     to_clipboard: bool,
 ) {
-    said.set(ExportStatus::Busy(0));
-    let progress = Callback::from(clone!([said], move |at_us| said.set(ExportStatus::Busy(at_us))));
+    status.set(ExportStatus::Busy(0));
+    let progress = Callback::from(clone!([status], move |at_us| status.set(ExportStatus::Busy(at_us))));
     let (end, kind) = file_of(choice);
     let kind = if to_clipboard && kind != "image/png" { "text/plain" } else { kind };
     let run = recording(run_store, choice);
     let name = settings::file_name(run.setup.seed, run.end.at_us, &end);
-    let made = create_blob(run_store.clone(), choice.clone(), room, kind, Rc::clone(desk), progress);
+    let made = create_blob(run_store.clone(), choice.clone(), room, kind, Rc::clone(job_slot), progress);
 
-    let said = said.clone();
+    let status = status.clone();
     if !to_clipboard {
         return spawn_local(async move {
             let saved = made.await.and_then(|blob| {
                 files::download_blob(&blob, &name).map_err(|_| say!("run-not-saved").into())
             });
-            said.set(saved.map_or_else(ExportStatus::Failed, |()| {
+            status.set(saved.map_or_else(ExportStatus::Failed, |()| {
                 ExportStatus::Done(say!("export-saved", file = name).into())
             }));
         });
@@ -191,7 +191,7 @@ fn export(
 
     // Keep the export's own error message, since the clipboard reports only that it failed.
     let trouble = Rc::new(RefCell::new(None));
-    let told = Rc::clone(&trouble);
+    let error_slot = Rc::clone(&trouble);
     let promise = future_to_promise(async move {
         let made = made.await.and_then(|blob| match blob.size() {
             size if size > CLIPBOARD_MAX => {
@@ -202,11 +202,11 @@ fn export(
             }
             _ => Ok(JsValue::from(blob)),
         });
-        made.inspect_err(|why| *told.borrow_mut() = Some(why.clone())).map_err(JsValue::from)
+        made.inspect_err(|why| *error_slot.borrow_mut() = Some(why.clone())).map_err(JsValue::from)
     });
 
     spawn_local(async move {
-        said.set(match png_and_clipboard::copy(kind, &promise).await {
+        status.set(match png_and_clipboard::copy(kind, &promise).await {
             Ok(()) => ExportStatus::Done(say!("export-copied").into()),
             Err(_) => {
                 ExportStatus::Failed(trouble.take().unwrap_or_else(|| say!("export-no-clipboard").into()))

@@ -95,7 +95,7 @@ async fn create_blob(
     choice: ExportSettings,
     room: Option<Element>,
     kind: &'static str,
-    desk: ExportJobSlot,
+    job_slot: ExportJobSlot,
     progress: Callback<u64>,
 ) -> Result<Blob, String> {
     let text = |text: &str| {
@@ -118,7 +118,8 @@ async fn create_blob(
     };
 
     let order = ExportRequest { recording: recording(&run_store, &choice), form };
-    let blob = wasm_bindgen_futures::JsFuture::from(worker_job::write(order, kind, &desk, progress)).await;
+    let blob =
+        wasm_bindgen_futures::JsFuture::from(worker_job::write(order, kind, &job_slot, progress)).await;
     blob.map(Into::into)
         .map_err(|why| why.as_string().unwrap_or_else(png_and_clipboard::picture_failed_message))
 }

@@ -24,8 +24,8 @@ pub struct RunningExport {
 }
 
 /// Cancels the running export, if any.
-pub fn cancel(desk: &ExportJobSlot) {
-    if let Some(writing) = desk.take() {
+pub fn cancel(job_slot: &ExportJobSlot) {
+    if let Some(writing) = job_slot.take() {
         // A promise that is settled already ignores this.
         let _ = writing.reject.call1(&JsValue::NULL, &say!("export-cancelled").to_string().into());
     }
@@ -33,15 +33,15 @@ pub fn cancel(desk: &ExportJobSlot) {
 
 /// Starts an export. The promise resolves to a blob with the media type `kind`, or is rejected with a
 /// message. `progress` receives the simulated time reached.
-pub fn write(order: ExportRequest, kind: &str, desk: &ExportJobSlot, progress: Callback<u64>) -> Promise {
-    cancel(desk);
+pub fn write(order: ExportRequest, kind: &str, job_slot: &ExportJobSlot, progress: Callback<u64>) -> Promise {
+    cancel(job_slot);
     let job = WorkerJob::Export(order);
     Promise::new(&mut |resolve, reject| {
         let parts = Array::new();
         let kind = kind.to_owned();
         let progress = progress.clone();
         let fail = reject.clone();
-        let owner = Rc::clone(desk);
+        let owner = Rc::clone(job_slot);
         let finish = move |result: Result<Blob, String>| {
             owner.take();
             let _ = match result {
@@ -50,7 +50,7 @@ pub fn write(order: ExportRequest, kind: &str, desk: &ExportJobSlot, progress: C
             };
         };
 
-        let report = move |news| match news {
+        let report = move |update| match update {
             // Store each chunk as a blob, outside the page's own memory.
             JobUpdate::Piece(piece) => match blob(&Array::of1(&piece.into()), "") {
                 Ok(piece) => drop(parts.push(&piece)),
@@ -62,7 +62,7 @@ pub fn write(order: ExportRequest, kind: &str, desk: &ExportJobSlot, progress: C
             _ => {}
         };
 
-        desk.replace(Some(RunningExport {
+        job_slot.replace(Some(RunningExport {
             _worker: WorkerHandle::start(&job, &[], Box::new(report)),
             reject,
         }));

@@ -11,12 +11,12 @@ use yew::prelude::*;
 #[hook]
 pub fn use_job(job: WorkerJob, files: Vec<File>) -> Rc<JobUpdate> {
     let waiting = || Rc::new(JobUpdate::Reading { percent: 0 });
-    let news = use_state(waiting);
-    let setter = news.setter();
+    let update = use_state(waiting);
+    let setter = update.setter();
     use_effect_with((job, files), move |(job, files)| {
         setter.set(waiting());
-        let worker = WorkerHandle::start(job, files, Box::new(move |news| setter.set(Rc::new(news))));
+        let worker = WorkerHandle::start(job, files, Box::new(move |update| setter.set(Rc::new(update))));
         move || drop(worker)
     });
-    Rc::clone(&news)
+    Rc::clone(&update)
 }

@@ -28,12 +28,12 @@ fn check_history_within(
     initial: Option<&str>,
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
-    let account =
+    let history =
         read_from(text, initial).map_err(|why| if why.ends_with(['.', '?']) { why } else { why + "." })?;
 
     let mut reported = HistoryCheckProgress::default();
     let judgement =
-        search(&account.history, LinearizabilityLimits { bytes, ..LinearizabilityLimits::default() }, |at| {
+        search(&history.history, LinearizabilityLimits { bytes, ..LinearizabilityLimits::default() }, |at| {
             if at.steps >= reported.steps + REPORT_EVERY_STEPS
                 || at.judged >= reported.judged + REPORT_EVERY_KEYS
                 || reported.keys == 0
@@ -44,13 +44,13 @@ fn check_history_within(
             true
         });
 
-    let shown = picture(&account, &judgement);
+    let shown = picture(&history, &judgement);
     let drawing = drawing(&shown);
     let file = svg(&shown);
     let undecided = judgement.verdict == LinearizabilityVerdict::Undecided;
     let undecided = undecided.then(|| say!("history-undecided", megabytes = bytes >> 20).into());
 
-    let mut notes = vec![String::from(say!("history-operations", count = account.places.len()))];
+    let mut notes = vec![String::from(say!("history-operations", count = history.places.len()))];
     let stuck_at = shown.stuck_at();
     notes.extend(shown.notes);
     let is_assumed = matches!(judgement.verdict, LinearizabilityVerdict::No(_)) && initial.is_none();

@@ -30,26 +30,29 @@ pub fn import_logs(
         before += file.size();
     }
 
-    let accounts = merge_files(readings);
-    if let Some(why) = nothing_read(&accounts) {
+    let cluster_logs = merge_files(readings);
+    if let Some(why) = nothing_read(&cluster_logs) {
         return Err(why.into());
     }
     Ok(JobUpdate::Opened(
-        accounts.iter().map(|account| ClusterLogView::with_goal(account, goal.as_ref())).collect(),
+        cluster_logs
+            .iter()
+            .map(|cluster_log| ClusterLogView::with_goal(cluster_log, goal.as_ref()))
+            .collect(),
     ))
 }
 
 fn read(file: &File, progress: &dyn Fn(f64)) -> Result<ParsedFile, String> {
-    let mut intake = StreamReader::new(&file.name());
+    let mut reader = StreamReader::new(&file.name());
     let mut at = 0.0;
     while at < file.size() {
         let piece =
             read_range(file, at, at + CHUNK_BYTES).map_err(|_| String::from(say!("run-file-unreadable")))?;
-        intake.take(&piece).map_err(String::from)?;
+        reader.take(&piece).map_err(String::from)?;
         at += CHUNK_BYTES;
         progress(at.min(file.size()));
     }
-    intake.finish().map_err(String::from)
+    reader.finish().map_err(String::from)
 }
 
 /// Reads a file's bytes between two offsets.

@@ -22,9 +22,9 @@ pub fn sheet(state: &str) -> Result<JobUpdate, String> {
 
 /// Lists the errors in a lesson.
 pub fn check(text: &str) -> JobUpdate {
-    let flaws =
-        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
-    JobUpdate::Lesson(flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence())).collect())
+    let errors = parse_presented(text)
+        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    JobUpdate::Lesson(errors.into_iter().map(|error| (error.line, error.sentence())).collect())
 }
 
 /// Grades the files against a lesson.

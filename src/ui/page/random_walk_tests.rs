@@ -117,15 +117,15 @@ pub fn open_page(
     PageHandle::new(platform, run_store.clone(), PageLayout::Workbench)
 }
 
-fn create_run_store(keeper: &'static dyn Autosave) -> RunStore {
-    RunStore::create(&Setup::new(3, 7), StartState::Empty, keeper, true).unwrap()
+fn create_run_store(autosave: &'static dyn Autosave) -> RunStore {
+    RunStore::create(&Setup::new(3, 7), StartState::Empty, autosave, true).unwrap()
 }
 
 struct SimulatedTab {
     page: PageHandle,
     explore: RunStore,
     history: Rc<MemoryHistory>,
-    keeper: &'static MemoryAutosave,
+    autosave: &'static MemoryAutosave,
     /// The page as it was when it asked for a lesson that has yet to arrive.
     download: Option<PageHandle>,
     writes: Vec<String>,
@@ -135,12 +135,20 @@ struct SimulatedTab {
 
 impl SimulatedTab {
     fn open(storage: &Rc<MemoryStorage>) -> SimulatedTab {
-        let keeper =
+        let autosave =
             Box::leak(Box::new(MemoryAutosave { storage: Rc::clone(storage), ..MemoryAutosave::default() }));
         let history = Rc::default();
-        let explore = create_run_store(keeper);
+        let explore = create_run_store(autosave);
         let page = open_page(storage, Rc::clone(&history), &explore);
-        SimulatedTab { page, explore, history, keeper, download: None, writes: Vec::new(), work: Vec::new() }
+        SimulatedTab {
+            page,
+            explore,
+            history,
+            autosave,
+            download: None,
+            writes: Vec::new(),
+            work: Vec::new(),
+        }
     }
 
     fn remember(&mut self, work: StudentWork) {
@@ -148,7 +156,7 @@ impl SimulatedTab {
             StudentWork::Answer(..) => store::get(&self.page).read().warning().is_none(),
             StudentWork::CodeLine(_) => self.page.store::<LearnerCodeStore>().read().is_saved(),
         };
-        assert!(is_saved || self.keeper.storage.is_full.get());
+        assert!(is_saved || self.autosave.storage.is_full.get());
         self.work.push((self.page.latest().student, work, is_saved));
     }
 
@@ -208,12 +216,12 @@ impl SimulatedTab {
         }
         playback::answer(page, Some(choice % 2));
         // While the storage is full, an unsaved answer may be replaced by another tab's.
-        self.remember(answer((!self.keeper.storage.is_full.get()).then_some(choice % 2)));
+        self.remember(answer((!self.autosave.storage.is_full.get()).then_some(choice % 2)));
     }
 
     fn take_step(&mut self, random: &mut Xoshiro256PlusPlus, mark: String) {
         let before = self.page.latest();
-        let runs = (self.keeper.begun.get(), self.explore.recording());
+        let runs = (self.autosave.begun.get(), self.explore.recording());
         let choice = random.random_range(0..5);
         let kind = random.random_range(0..20);
         match (self.download.take_if(|_| kind > 5), kind) {
@@ -245,9 +253,9 @@ impl SimulatedTab {
                 follow_address(&before);
             }
             (_, 4) => before.refresh(),
-            (_, 5) => self.keeper.storage.is_full.set(choice < 2),
+            (_, 5) => self.autosave.storage.is_full.set(choice < 2),
             (_, 6) => {
-                self.page = open_page(&self.keeper.storage, Rc::clone(&self.history), &self.explore);
+                self.page = open_page(&self.autosave.storage, Rc::clone(&self.history), &self.explore);
                 self.work.retain(|(.., is_saved)| *is_saved);
             }
             (_, 7) => return before.continue_in_explore(RunAuthor::User),
@@ -257,7 +265,7 @@ impl SimulatedTab {
         }
         let page = self.page.latest();
         assert_eq!(
-            (self.keeper.begun.get(), self.explore.recording()),
+            (self.autosave.begun.get(), self.explore.recording()),
             runs,
             "another screen changed Explore's run"
         );
@@ -280,7 +288,7 @@ impl SimulatedTab {
         }
         for mark in &self.writes {
             assert!(
-                self.keeper.runs.borrow().iter().any(|run| run.record.name.contains(mark)),
+                self.autosave.runs.borrow().iter().any(|run| run.record.name.contains(mark)),
                 "no run has {mark}"
             );
         }
@@ -313,7 +321,7 @@ fn opening_the_tools_from_lessons_pushes_out_no_run() {
         assert!(commands::submit_request(&tab.page.run_store(), "x = 1", None, None));
         tab.page.dispatch(PageStateChange::Tools(true));
     }
-    assert!(tab.keeper.begun.get() > 60);
+    assert!(tab.autosave.begun.get() > 60);
     tab.check(&tab.page);
 }
 

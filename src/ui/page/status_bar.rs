@@ -80,28 +80,28 @@ const LIVE_MS: u32 = 2000;
 pub fn LiveRegion() -> Html {
     let latest = use_mut_ref(CaptionCache::default);
     let facts = use_view(move |run_store| {
-        let news = latest.borrow_mut().update(run_store).map(|told| told.text.clone());
-        (leaders(run_store), committed(run_store), news)
+        let headline = latest.borrow_mut().update(run_store).map(|status| status.text.clone());
+        (leaders(run_store), committed(run_store), headline)
     });
-    let said = use_state(String::new);
+    let announcement = use_state(String::new);
     let waits = use_mut_ref(|| None::<Timeout>);
     // The text that waits for the timer.
     let newest = use_mut_ref(|| None::<String>);
-    let setter = said.setter();
+    let setter = announcement.setter();
     use_effect_with(Rc::clone(&facts), move |facts| {
-        let (leaders, committed, news) = &**facts;
+        let (leaders, committed, headline) = &**facts;
         let leads = |&(server, term)| say!("page-leads", server, term);
         let text = match leaders.as_slice() {
             [] => say!("page-live-no-leader", index = *committed),
             some => say!("page-live", leaders = all(some.iter().rev().map(leads)), index = *committed),
         };
-        let text = match news {
-            Some(news) => say!("page-live-news", news = news.as_str(), text).into(),
+        let text = match headline {
+            Some(headline) => say!("page-live-news", news = headline.as_str(), text).into(),
             None => text.into(),
         };
         if newest.replace(Some(text)).is_none() {
             waits.replace(Some(Timeout::new(LIVE_MS, move || setter.set(newest.take().unwrap_or_default()))));
         }
     });
-    html! { <p class="unseen" role="status">{ (*said).clone() }</p> }
+    html! { <p class="unseen" role="status">{ (*announcement).clone() }</p> }
 }

@@ -131,16 +131,16 @@ fn poll(run_store: &RunStore) {
         });
     }
 
-    let mut news = source::poll_replies(run_store, &mut store.read().shell.borrow_mut());
+    let mut replies = source::poll_replies(run_store, &mut store.read().shell.borrow_mut());
     // Fuzzing may have finished, or have been cancelled or replaced by another job.
     if store.read().awaits_fuzzing && fuzz_panel::task(run_store).is_none_or(|task| task.result.is_some()) {
         store.update(|state| state.awaits_fuzzing = false);
-        news.extend(
+        replies.extend(
             fuzz_panel::task(run_store).as_ref().and_then(fuzz_panel::outcome).map(ConsoleOutput::Text),
         );
     }
 
-    for line in news {
+    for line in replies {
         store.update(|state| state.add(ConsoleEntry::Answer(line)));
     }
 }

@@ -113,8 +113,8 @@ fn EventDetails(props: &EventDetailsProps) -> Html {
     let run_store = use_run_store();
     // Acting in the past keeps the selection, but leads to a branch with other events.
     let branch = use_view(source::branch);
-    let told = use_memo((id, *branch), |(id, _)| source::event(&run_store, *id));
-    let Some((event, text)) = &*told else {
+    let details = use_memo((id, *branch), |(id, _)| source::event(&run_store, *id));
+    let Some((event, text)) = &*details else {
         return html! { <p class="faint">{ say!("panel-event-unknown").into_html() }</p> };
     };
 

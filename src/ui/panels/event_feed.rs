@@ -236,12 +236,12 @@ struct FeedFilterProps {
 fn FeedFilter(props: &FeedFilterProps) -> Html {
     let FeedFilterProps { filter, servers, on_change } = props.clone();
     let onchange = on_change.reform(move |event: web_sys::Event| filter.of(value_of(&event).parse().ok()));
-    let story = on_change.reform(move |_| filter.toggled_key_events());
+    let toggle_key_events = on_change.reform(move |_| filter.toggled_key_events());
     let kinds: &[EventCategory] = if filter.story { &[] } else { &EventCategory::ALL };
 
     html! {
         <div class="feed-filter" role="group" aria-label={say!("panel-feed-filter").to_string()}>
-            <button type="button" class="feed-kind" data-do="story" aria-pressed={filter.story.to_string()} onclick={story} title={say!("panel-feed-story-hint").to_string()}>{ say!("panel-feed-story").into_html() }</button>
+            <button type="button" class="feed-kind" data-do="story" aria-pressed={filter.story.to_string()} onclick={toggle_key_events} title={say!("panel-feed-story-hint").to_string()}>{ say!("panel-feed-story").into_html() }</button>
             <label for="feed-server">{ say!("panel-feed-server").into_html() }</label>
             <select id="feed-server" {onchange}>
                     <option value="" selected={filter.server.is_none()}>{ say!("panel-feed-all").into_html() }</option>

@@ -70,15 +70,15 @@ fn open(run_store: &RunStore, name: &'static str, opens: &ExampleSource, steps: 
         ExampleSource::State(text) => {
             report_error(run_store, shorthand::open(run_store, text).map(drop));
         }
-        ExampleSource::FaultPreset(sea, every_ms) => {
-            let setup = fault_preset_setup(sea, *every_ms);
+        ExampleSource::FaultPreset(fault_preset, every_ms) => {
+            let setup = fault_preset_setup(fault_preset, *every_ms);
             if new_run::start_run(
                 run_store,
                 &Setup { seed: new_run::fresh_seed(), ..setup },
                 StartState::Empty,
             ) {
                 run_store.run_for(ELECTED_US);
-                sea.schedules().for_each(|action| commands::dispatch_action(run_store, action));
+                fault_preset.schedules().for_each(|action| commands::dispatch_action(run_store, action));
                 run_store.play();
             }
         }

@@ -16,16 +16,16 @@ const MENU: &str = "sea-menu";
 #[component]
 pub fn FaultPresetMenu() -> Html {
     let (run_store, page) = (use_run_store(), use_page());
-    let sea = use_view_of(run_store, page, |run_store, page| {
+    let preset = use_view_of(run_store, page, |run_store, page| {
         let offered = commands::at_location(ButtonLocation::FaultPresets).any(|act| {
             act.button_state(&CommandContext { run_store: run_store, page }, CommandTarget::All).is_some()
         });
         offered.then(|| source::active_preset(run_store))
     });
-    let Some(sea) = *sea else { return html! {} };
+    let Some(preset) = *preset else { return html! {} };
     html! {
         <>
-            <button type="button" class="button small sea" popovertarget={MENU} title={say!("panel-seas-hint").to_string()}>{ say!("act-sea", sea).into_html() }</button>
+            <button type="button" class="button small sea" popovertarget={MENU} title={say!("panel-seas-hint").to_string()}>{ say!("act-sea", sea = preset).into_html() }</button>
             <Menu id={MENU} label={say!("panel-seas").to_string()}>
                 { for commands::at_location(ButtonLocation::FaultPresets).map(|act| html! { <CommandButton key={act.name} {act} on={CommandTarget::All} /> }) }
             </Menu>

@@ -61,9 +61,9 @@ pub struct ServerIdProps {
 #[component]
 pub fn ServerQuestions(props: &ServerIdProps) -> Html {
     let run_store = use_run_store();
-    let standing =
+    let cache_key =
         use_view_of(run_store.clone(), props.id, |run_store, id| source::cache_key(run_store, *id));
-    let asked = use_memo((props.id, standing), |(id, _)| source::server_questions(&run_store, *id));
+    let asked = use_memo((props.id, cache_key), |(id, _)| source::server_questions(&run_store, *id));
     html! { <QuestionList asked={(*asked).clone()} /> }
 }
 

@@ -200,8 +200,8 @@ fn groups(rows: &[RuleIndexEntry]) -> Vec<(String, Vec<Rule>)> {
 /// Whether every search word occurs in the rule's name, texts or group.
 fn matches_search(rule: Rule, group: &str, words: &[String]) -> bool {
     let (name, title, section, off) = (rule.name(), rule.title(), rule.section(), rule.off());
-    let said = format!("{name} {title} {section} {off} {group}").to_lowercase();
-    words.iter().all(|word| said.contains(word))
+    let searchable_text = format!("{name} {title} {section} {off} {group}").to_lowercase();
+    words.iter().all(|word| searchable_text.contains(word))
 }
 
 fn rule_row(run_store: &RunStore, rule: Rule, rules: Rules, rows: &Rc<Vec<RuleIndexEntry>>) -> Html {

@@ -194,19 +194,19 @@ pub fn ShorthandPanel() -> Html {
     let run_store = use_run_store();
     let now = use_view(source::current_state);
     let typed = use_state(String::new);
-    let said = use_state(String::new);
+    let notice = use_state(String::new);
     let field = use_node_ref();
 
     let copy = copy_field(
         &field,
-        Callback::from(clone!([said], move |outcome: LocalizedText| said.set(outcome.into()))),
+        Callback::from(clone!([notice], move |outcome: LocalizedText| notice.set(outcome.into()))),
     );
-    let oninput = clone!([typed, said], move |event: InputEvent| {
+    let oninput = clone!([typed, notice], move |event: InputEvent| {
         typed.set(value_of(&event));
-        said.set(String::new());
+        notice.set(String::new());
     });
-    let submit =
-        clone!([typed, said], move || said.set(open_pasted(&run_store, &typed).unwrap_or_else(|why| why)));
+    let submit = clone!([typed, notice], move || notice
+        .set(open_pasted(&run_store, &typed).unwrap_or_else(|why| why)));
     let onsubmit = on_submit(submit.clone());
     // Pasted logs keep their lines, and Enter opens them.
     let onkeydown = move |event: KeyboardEvent| {
@@ -236,7 +236,7 @@ pub fn ShorthandPanel() -> Html {
             <div role="status">
                 { for wrong.map(|why| html! { <p class="trouble">{ sentence(why) }</p> }) }
                 if !typed.trim().is_empty() { { draw_objections(&typed) } }
-                if !said.is_empty() { <p>{ (*said).clone() }</p> }
+                if !notice.is_empty() { <p>{ (*notice).clone() }</p> }
             </div>
             <details class="faint">
                 <summary>{ say!("panel-state-notation").into_html() }</summary>

@@ -70,9 +70,9 @@ pub fn TermHistoryPanel() -> Html {
 }
 
 /// Applies a change to the viewport, and repaints.
-fn change(tape: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
-    change(&mut tape.scope.borrow_mut(), &tape.run_store);
-    refresh(tape);
+fn change(handle: &TermHistoryHandle, change: impl FnOnce(&mut TermHistoryViewport, &RunStore)) {
+    change(&mut handle.scope.borrow_mut(), &handle.run_store);
+    refresh(handle);
 }
 
 fn refresh(TermHistoryHandle { run_store, scope, follows }: &TermHistoryHandle) {
@@ -91,8 +91,8 @@ fn OpenTermHistory() -> Html {
 
     // Time does not advance in manual mode, so the axis counts events by default.
     let still = use_view(source::is_manual);
-    let wish = use_state(|| None::<AxisUnit>);
-    let measure = wish.unwrap_or(if *still { AxisUnit::Events } else { AxisUnit::Time });
+    let chosen_unit = use_state(|| None::<AxisUnit>);
+    let measure = chosen_unit.unwrap_or(if *still { AxisUnit::Events } else { AxisUnit::Time });
 
     let low = use_media("(max-height: 62.5em), (max-width: 56.25em)");
     let dark = use_media("(prefers-color-scheme: dark)");
@@ -100,20 +100,20 @@ fn OpenTermHistory() -> Html {
     let unfolded = use_state(|| preferences::read("lanes").as_deref() == Some("all"));
     let folded = laptop && !*unfolded;
 
-    let tape = TermHistoryHandle { run_store: run_store.clone(), scope, follows: follows.setter() };
+    let handle = TermHistoryHandle { run_store: run_store.clone(), scope, follows: follows.setter() };
     // Attaching again after a change of theme triggers a frame in the new colours.
-    let root = use_element((run_store, theme), clone!([tape], move |root| attach(tape, root)));
+    let root = use_element((run_store, theme), clone!([handle], move |root| attach(handle, root)));
     let configure = move |scope: &mut TermHistoryViewport, run_store: &RunStore| {
         (scope.low, scope.folded, scope.dark) = (low, folded, dark);
         scope.set_measure(measure, run_store);
     };
-    use_effect_with((measure, low, folded, dark), clone!([tape], move |_| change(&tape, configure)));
+    use_effect_with((measure, low, folded, dark), clone!([handle], move |_| change(&handle, configure)));
 
     let act = |act: fn(&mut TermHistoryViewport, &RunStore)| {
-        clone!([tape], move |_: MouseEvent| change(&tape, act))
+        clone!([handle], move |_: MouseEvent| change(&handle, act))
     };
     let other = if measure == AxisUnit::Time { AxisUnit::Events } else { AxisUnit::Time };
-    let set_measure = move |_: MouseEvent| wish.set(Some(other));
+    let set_measure = move |_: MouseEvent| chosen_unit.set(Some(other));
     let fold = move |_: MouseEvent| {
         preferences::write("lanes", if folded { "all" } else { "one" });
         unfolded.set(folded);
@@ -139,22 +139,22 @@ fn OpenTermHistory() -> Html {
                         onclick={act(TermHistoryViewport::show_moment)} title={say!("tape-follow-about").to_string()}>{ say!("tape-follow").into_html() }</button>
                 </div>
             </div>
-            { slider(&tape, &root) }
+            { slider(&handle, &root) }
         </>
     }
 }
 
 /// Renders the chart as an ARIA slider, whose value is the number of events up to the current moment.
-fn slider(tape: &TermHistoryHandle, root: &NodeRef) -> Html {
+fn slider(history: &TermHistoryHandle, root: &NodeRef) -> Html {
     // Every pointer handler updates the viewport, seeks if that returns a target, and repaints.
     let handle = |act: fn(&mut TermHistoryViewport, PointerPosition, &RunStore) -> Option<SeekTarget>| {
-        clone!([tape, root], move |event: PointerEvent| {
+        clone!([history, root], move |event: PointerEvent| {
             let Some(root) = root.cast::<Element>() else { return };
-            let target = act(&mut tape.scope.borrow_mut(), pointer(&event, &root), &tape.run_store);
+            let target = act(&mut history.scope.borrow_mut(), pointer(&event, &root), &history.run_store);
             if let Some(target) = target {
-                tape.run_store.seek(target);
+                history.run_store.seek(target);
             }
-            refresh(&tape);
+            refresh(&history);
         })
     };
 
@@ -177,12 +177,12 @@ fn slider(tape: &TermHistoryHandle, root: &NodeRef) -> Html {
     });
     let onpointerup = handle(|scope, pointer, run_store| scope.release(pointer, false, run_store));
     let onpointercancel = handle(|scope, pointer, run_store| scope.release(pointer, true, run_store));
-    let onpointerleave = clone!([tape], move |_| tape.scope.borrow().hide_tooltip());
-    let onkeydown = clone!([tape], move |event: KeyboardEvent| {
-        if press_key(&event, &tape.scope, &tape.run_store) {
+    let onpointerleave = clone!([history], move |_| history.scope.borrow().hide_tooltip());
+    let onkeydown = clone!([history], move |event: KeyboardEvent| {
+        if press_key(&event, &history.scope, &history.run_store) {
             event.prevent_default();
             event.stop_propagation();
-            refresh(&tape);
+            refresh(&history);
         }
     });
 
@@ -246,8 +246,8 @@ fn seek(scope: &RefCell<TermHistoryViewport>, run_store: &RunStore, target: Seek
 }
 
 /// Subscribes to frames, resizes and the mouse wheel, until the result is dropped.
-fn attach(tape: TermHistoryHandle, root: Element) -> impl Sized {
-    let TermHistoryHandle { run_store, scope, .. } = tape.clone();
+fn attach(handle: TermHistoryHandle, root: Element) -> impl Sized {
+    let TermHistoryHandle { run_store, scope, .. } = handle.clone();
     let measure = clone!([root], move |scope: &mut TermHistoryViewport| scope
         .set_elements(TermHistoryElements::find(&root), root.get_bounding_client_rect().width()));
     measure(&mut scope.borrow_mut());
@@ -266,21 +266,21 @@ fn attach(tape: TermHistoryHandle, root: Element) -> impl Sized {
             scope.paint(&run_store, 0.0);
         }
     });
-    (frames, resized, listen(&root.clone(), "wheel", move |event| turn_wheel(&tape, &root, event)))
+    (frames, resized, listen(&root.clone(), "wheel", move |event| turn_wheel(&handle, &root, event)))
 }
 
 /// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
 /// passive listeners cannot keep the page from scrolling.
-fn turn_wheel(tape: &TermHistoryHandle, root: &Element, event: &WheelEvent) {
+fn turn_wheel(handle: &TermHistoryHandle, root: &Element, event: &WheelEvent) {
     event.prevent_default();
     let lines = if event.delta_mode() == 0 { 1.0 } else { 16.0 };
     let (dx, dy) = (event.delta_x() * lines, event.delta_y() * lines);
     let x = f64::from(event.client_x()) - root.get_bounding_client_rect().left() - dimensions::GUTTER;
 
     if event.shift_key() || dx.abs() > dy.abs() {
-        change(tape, |scope, run_store| scope.pan(if dx == 0.0 { dy } else { dx }, run_store));
+        change(handle, |scope, run_store| scope.pan(if dx == 0.0 { dy } else { dx }, run_store));
     } else {
         let times = f64::exp(dy.clamp(-240.0, 240.0) / 400.0);
-        change(tape, |scope, run_store| scope.zoom(times, Some(x), run_store));
+        change(handle, |scope, run_store| scope.zoom(times, Some(x), run_store));
     }
 }

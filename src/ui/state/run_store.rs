@@ -115,23 +115,23 @@ impl RunStore {
     pub fn new(
         setup: &Setup,
         start: StartState,
-        keeper: &'static dyn Autosave,
+        autosave: &'static dyn Autosave,
     ) -> Result<RunStore, RecordingError> {
-        RunStore::create(setup, start, keeper, preferences::read("stop").as_deref() != Some("off"))
+        RunStore::create(setup, start, autosave, preferences::read("stop").as_deref() != Some("off"))
     }
 
     /// The part of [`RunStore::new`] that needs no browser.
     pub fn create(
         setup: &Setup,
         start: StartState,
-        keeper: &'static dyn Autosave,
+        autosave: &'static dyn Autosave,
         stops: bool,
     ) -> Result<RunStore, RecordingError> {
         let timeline = Timeline::new(setup, start)?;
-        keeper.begin_run(&timeline.document());
+        autosave.begin_run(&timeline.document());
 
         Ok(RunStore(Rc::new(RunStoreState {
-            autosave: keeper,
+            autosave,
             timeline: RefCell::new(timeline),
             walkthrough: RefCell::new(None),
             generated: RefCell::default(),

@@ -149,14 +149,14 @@ mod tests {
 
     #[test]
     fn every_term_has_a_definition_and_a_source_of_its_own() {
-        let told = |say: fn(&'static str) -> LocalizedText| {
+        let describe = |say: fn(&'static str) -> LocalizedText| {
             let texts = TERMS.map(|term| say(term).to_string());
             assert!(
                 texts.iter().all(|text| texts.iter().filter(|other| *other == text).count() == 1),
                 "{texts:?}"
             );
         };
-        told(|term| say!("term-sentence", term));
-        told(name);
+        describe(|term| say!("term-sentence", term));
+        describe(name);
     }
 }

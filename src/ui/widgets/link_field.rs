@@ -30,8 +30,8 @@ pub struct LinkFieldProps {
 /// Shows a link, with buttons to copy and to open it.
 #[component]
 pub fn LinkField(props: &LinkFieldProps) -> Html {
-    let said = use_state(|| None::<LocalizedText>);
-    use_effect_with(props.made.clone(), clone!([said], move |_| said.set(None)));
+    let notice = use_state(|| None::<LocalizedText>);
+    use_effect_with(props.made.clone(), clone!([notice], move |_| notice.set(None)));
     let field = use_node_ref();
     let ShareLinkStatus::Link(link) = &props.made else {
         return match &props.made {
@@ -40,7 +40,7 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
         };
     };
 
-    let copy = copy_field(&field, Callback::from(clone!([said], move |outcome| said.set(Some(outcome)))));
+    let copy = copy_field(&field, Callback::from(clone!([notice], move |outcome| notice.set(Some(outcome)))));
     let select = |event: FocusEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             field.select();
@@ -60,7 +60,7 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
                 if count > SHORT_CHARACTERS {
                     <span class="warning">{ say!("panel-link-long") }{ " " }</span>
                 }
-                <span role="status">{ for (*said).clone() }</span>
+                <span role="status">{ for (*notice).clone() }</span>
             </p>
         </>
     }

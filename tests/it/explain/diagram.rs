@@ -321,12 +321,12 @@ fn a_request_is_followed_from_the_client_to_every_server_and_back() {
     let diagram = whole(&run);
     let entry = server(&run, leader.number()).node.log().last_index();
     let way = follow(&diagram, entry, run.world().server(leader).unwrap().node.term());
-    let told = step_texts(&way);
+    let texts = step_texts(&way);
     let place = |text: &str| {
-        told.iter().position(|step| step == text).unwrap_or_else(|| panic!("no ‘{text}’ in {told:#?}"))
+        texts.iter().position(|step| step == text).unwrap_or_else(|| panic!("no ‘{text}’ in {texts:#?}"))
     };
     let asked =
-        told.iter().position(|step| step.starts_with("C1 sends the request to S")).expect("the client asks");
+        texts.iter().position(|step| step.starts_with("C1 sends the request to S")).expect("the client asks");
     let appended = place(&format!("{leader} is the leader and appends the entry to its log"));
     assert!(asked < appended);
     for other in run.world().ids().filter(|&id| id != leader) {
@@ -336,7 +336,7 @@ fn a_request_is_followed_from_the_client_to_every_server_and_back() {
         let committed = place(&format!("{other} knows that the entry is committed"));
         let applied = place(&format!("{other} applies the entry"));
         assert!(appended < sent && sent < stored && stored < durable);
-        assert!(durable < committed && committed < applied, "{told:#?}");
+        assert!(durable < committed && committed < applied, "{texts:#?}");
     }
     let committed = place(&format!("{leader} knows that the entry is committed"));
     let answered = place(&format!("{leader} replies to C1"));
@@ -345,11 +345,11 @@ fn a_request_is_followed_from_the_client_to_every_server_and_back() {
     let count = |kind| way.steps.iter().filter(|step| step.kind == kind).count();
     let once_each =
         [EntryPathStepKind::Durable, EntryPathStepKind::Committed, EntryPathStepKind::Applied].map(count);
-    assert_eq!(once_each, [3; 3], "{told:#?}");
+    assert_eq!(once_each, [3; 3], "{texts:#?}");
     assert_eq!(
         [EntryPathStepKind::Appended, EntryPathStepKind::Stored, EntryPathStepKind::Heard].map(count),
         [1, 2, 1],
-        "{told:#?}"
+        "{texts:#?}"
     );
 }
 

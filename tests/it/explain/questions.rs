@@ -717,16 +717,16 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
     run_for(&mut run, 1500);
     // Follow the suggested questions from the current leader back to the first crash.
     let mut asked = QuestionAtEvent::from(RunQuestion::Server(ServerQuestion::ELECTED, s(new)));
-    let mut told = Vec::new();
+    let mut texts = Vec::new();
     for _ in 0..3 {
         let answer = asked.answer(&run);
-        told.push(answer.text.clone());
+        texts.push(answer.text.clone());
         let Some(next) = answer.then.first() else { break };
         asked = *next;
     }
-    assert!(told[0].starts_with(&format!("S{new} was elected leader of term 2 ")), "{told:#?}");
-    assert!(told[1].contains(&format!("S{old} went down at 400.00 ms")), "{told:#?}");
-    assert!(told[2].starts_with(&format!("S{old} crashes")), "{told:#?}");
+    assert!(texts[0].starts_with(&format!("S{new} was elected leader of term 2 ")), "{texts:#?}");
+    assert!(texts[1].contains(&format!("S{old} went down at 400.00 ms")), "{texts:#?}");
+    assert!(texts[2].starts_with(&format!("S{old} crashes")), "{texts:#?}");
 }
 
 #[test]
@@ -818,11 +818,11 @@ fn an_entry_has_a_history() {
     let leader = leader(&run);
     act(&mut run, put("x", "1"));
     run_for(&mut run, 300);
-    let story = entry_history(&run, Index(1), Term(1));
-    let (creator, created_us, _) = story.created.unwrap();
-    assert_eq!((creator, story.copies), (s(leader), ServerSet::first(5)));
-    assert_eq!(story.op.unwrap().to_string(), "x←1");
-    assert!(created_us > 400_000 && story.committed.unwrap().0 > created_us);
+    let history = entry_history(&run, Index(1), Term(1));
+    let (creator, created_us, _) = history.created.unwrap();
+    assert_eq!((creator, history.copies), (s(leader), ServerSet::first(5)));
+    assert_eq!(history.op.unwrap().to_string(), "x←1");
+    assert!(created_us > 400_000 && history.committed.unwrap().0 > created_us);
 }
 
 #[test]

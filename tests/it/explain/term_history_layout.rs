@@ -40,21 +40,21 @@ impl FaultRunObserver for TermHistoryObserver {
 fn tapes() -> &'static [(TermHistory, f64)] {
     static TAPES: OnceLock<Vec<(TermHistory, f64)>> = OnceLock::new();
     TAPES.get_or_init(|| {
-        let tape = |seed| {
+        let history = |seed| {
             let (setup, actions) = FaultPlan::All.sample(seed, 0, 60_000_000, Rules::ALL_ON, |_| {});
             let mut world = World::new(&setup);
             let mut taping = TermHistoryObserver(PropertyChecker::new(&world), TermHistory::begin(&world));
             inject_faults(&mut world, actions, 60_000_000, &mut taping);
             (taping.1, world.now_us() as f64)
         };
-        (0..8).map(tape).collect()
+        (0..8).map(history).collect()
     })
 }
 
-fn end_of(tape: &TermHistory, end_us: f64, measure: AxisUnit) -> f64 {
+fn end_of(history: &TermHistory, end_us: f64, measure: AxisUnit) -> f64 {
     match measure {
         AxisUnit::Time => end_us,
-        AxisUnit::Events => tape.events() as f64,
+        AxisUnit::Events => history.events() as f64,
     }
 }
 
@@ -63,9 +63,9 @@ fn end_of(tape: &TermHistory, end_us: f64, measure: AxisUnit) -> f64 {
 fn windows() -> impl Strategy<Value = (usize, VisibleRange)> {
     (0..8_usize, any::<bool>(), 0.0..1.0_f64, 0.0..1.0_f64, 40.0..700.0_f64).prop_map(
         |(n, by_events, from, span, width)| {
-            let (tape, end_us) = &tapes()[n];
+            let (history, end_us) = &tapes()[n];
             let measure = if by_events { AxisUnit::Events } else { AxisUnit::Time };
-            let end = end_of(tape, *end_us, measure);
+            let end = end_of(history, *end_us, measure);
             let least = measure.span_min();
             let span = least * (end * 1.25 / least).powf(span);
             (n, VisibleRange { measure, from: from * end, span, width: width.floor() })
@@ -155,19 +155,19 @@ proptest! {
 #[test]
 fn an_hour_is_painted_with_no_more_shapes_than_a_minute() {
     // Build an hour by repeating one minute sixty times.
-    let (tape, end_us) = &tapes()[0];
+    let (history, end_us) = &tapes()[0];
     let narrow = VisibleRange { width: 1000.0, ..VisibleRange::whole(AxisUnit::Time, *end_us, 1000.0) };
-    let minute = TermHistoryPicture::of(tape, &narrow, *end_us).shapes();
+    let minute = TermHistoryPicture::of(history, &narrow, *end_us).shapes();
     let wide = VisibleRange { width: 50.0, ..narrow };
-    let fewer = TermHistoryPicture::of(tape, &wide, *end_us).shapes();
-    assert!(fewer < minute && fewer < 50 * (2 * tape.lanes().len() + 10), "{fewer} {minute}");
+    let fewer = TermHistoryPicture::of(history, &wide, *end_us).shapes();
+    assert!(fewer < minute && fewer < 50 * (2 * history.lanes().len() + 10), "{fewer} {minute}");
 }
 
 #[test]
 fn a_term_history_beyond_its_end_shows_nothing() {
-    let (tape, end_us) = &tapes()[0];
+    let (history, end_us) = &tapes()[0];
     let window = VisibleRange { measure: AxisUnit::Time, from: end_us + 1e6, span: 1e6, width: 500.0 };
-    assert_eq!(TermHistoryPicture::of(tape, &window, *end_us).shapes(), 0);
+    assert_eq!(TermHistoryPicture::of(history, &window, *end_us).shapes(), 0);
 }
 
 #[test]
@@ -192,20 +192,20 @@ fn the_sides_of_a_cut_are_those_that_hear_each_other_both_ways() {
 
 #[test]
 fn a_crash_shorter_than_a_pixel_is_seen() {
-    let (tape, end_us) = tapes()
+    let (history, end_us) = tapes()
         .iter()
-        .find(|(tape, _)| {
-            tape.lanes().iter().any(|lane| lane.iter().any(|point| point.what.life == ProcessStatus::Down))
+        .find(|(history, _)| {
+            history.lanes().iter().any(|lane| lane.iter().any(|point| point.what.life == ProcessStatus::Down))
         })
         .unwrap();
     let window = VisibleRange::whole(AxisUnit::Time, *end_us, 60.0);
-    let picture = TermHistoryPicture::of(tape, &window, *end_us);
-    for (row, stretches) in tape.lanes().iter().zip(&picture.lanes) {
+    let picture = TermHistoryPicture::of(history, &window, *end_us);
+    for (row, stretches) in history.lanes().iter().zip(&picture.lanes) {
         let crashed = row.iter().any(|point| point.what.life == ProcessStatus::Down);
         assert_eq!(stretches.iter().any(|stretch| stretch.point.what.life == ProcessStatus::Down), crashed);
     }
-    let leaders = tape.marks(MarkClass::Leader).iter().count();
+    let leaders = history.marks(MarkClass::Leader).iter().count();
     let seen = picture.marks[MarkClass::Leader as usize].iter().map(|spot| spot.merged).sum::<u32>();
     assert_eq!(leaders, seen as usize);
-    assert!(tape.lanes().iter().any(|lane| lane.iter().any(|point| point.what.role == RoleName::Leader)));
+    assert!(history.lanes().iter().any(|lane| lane.iter().any(|point| point.what.role == RoleName::Leader)));
 }

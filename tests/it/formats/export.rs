@@ -33,8 +33,8 @@ fn recordings() -> &'static [Recording] {
 fn record_fault_runs(share: fn(u64) -> u64) -> Vec<Recording> {
     let plain = (0..share(6)).map(|seed| storms::fault_run(seed).recording());
     let whole = plain.chain((0..share(28)).map(|seed| storms::extended_fault_run(seed).recording()));
-    let storms = whole.map(|recording| cut(recording, 6_000_000));
-    storms.chain([figure_7(Backtracking::StepByOne), figure_7(Backtracking::ConflictHints)]).collect()
+    let fault_runs = whole.map(|recording| cut(recording, 6_000_000));
+    fault_runs.chain([figure_7(Backtracking::StepByOne), figure_7(Backtracking::ConflictHints)]).collect()
 }
 
 /// A leader repairs the followers (a) to (f) of the paper's Figure 7, so logs are truncated and overwritten.
@@ -63,12 +63,12 @@ fn cut(mut recording: Recording, end_us: u64) -> Recording {
 fn trace_of<L: ReplayListener>(recording: &Recording, beside: L) -> (Vec<Value>, L, ReplaySummary) {
     let mut text = Vec::new();
     let mut listeners = (TraceExporter::new(&mut text), beside);
-    let told = replay_into(recording, &mut listeners).expect("the recording makes a run");
+    let summary = replay_into(recording, &mut listeners).expect("the recording makes a run");
     let beside = listeners.1;
     let text = String::from_utf8(text).expect("a trace is text");
     assert!(text.ends_with('\n'));
     let lines = text.lines().map(|line| serde_json::from_str(line).expect("each line is JSON")).collect();
-    (lines, beside, told)
+    (lines, beside, summary)
 }
 
 /// Returns an absent second listener.
@@ -81,9 +81,9 @@ fn an_export_does_exactly_what_the_recording_says() {
     let mut events = 0;
     for recording in recordings() {
         let run = Run::replay(recording).unwrap();
-        let (lines, _, told) = trace_of(recording, no_listener());
-        assert_eq!(told.digest, run.digest());
-        assert_eq!(told.checker.violations(), run.violations());
+        let (lines, _, summary) = trace_of(recording, no_listener());
+        assert_eq!(summary.digest, run.digest());
+        assert_eq!(summary.checker.violations(), run.violations());
         assert_eq!(lines.len() as u64, 1 + run.world().events());
         let header = &lines[0];
         assert_eq!((&header["format"], &header["version"]), (&"wavetank-trace".into(), &1.into()));

@@ -67,8 +67,8 @@ const ALL: [&str; 6] =
     [EDN, LOG, PAGE, OPERATIONS, LINES, r#"[{"process":0,"type":"invoke","f":"write","value":1,"time":5}]"#];
 
 /// Formats each operation of a history as a line.
-fn lines(account: &ImportedHistory) -> Vec<String> {
-    account.history.0.iter().map(|operation| account.describe(operation)).collect()
+fn lines(history: &ImportedHistory) -> Vec<String> {
+    history.history.0.iter().map(|operation| history.describe(operation)).collect()
 }
 
 fn verdict(text: &str) -> LinearizabilityVerdict {
@@ -77,24 +77,24 @@ fn verdict(text: &str) -> LinearizabilityVerdict {
 
 #[test]
 fn jepsens_history_is_read_with_its_faults_and_without_what_failed() {
-    let account = read(EDN).unwrap();
-    assert_eq!(account.clients, ["process 0", "process 1", "process 2"]);
-    assert_eq!(account.places, [0, 3, 8], "the places are those of the invocations");
-    let [write, cas, get] = &account.history.0[..] else { panic!("{account:?}") };
+    let history = read(EDN).unwrap();
+    assert_eq!(history.clients, ["process 0", "process 1", "process 2"]);
+    assert_eq!(history.places, [0, 3, 8], "the places are those of the invocations");
+    let [write, cas, get] = &history.history.0[..] else { panic!("{history:?}") };
     assert_eq!((write.call_us, write.done.as_ref().unwrap().at_us), (0, 2000), "times begin with the test");
     assert_eq!(cas.op, Op::Cas { key: "x".into(), expect: Some("3".into()), value: "4".into() });
     assert_eq!(cas.done, None, "nobody knows what became of it");
     assert_eq!(get.done.as_ref().unwrap().answer, OperationResult::Output(KvOutput::Value(Some("4".into()))));
-    let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
+    let [partition] = &history.annotations[..] else { panic!("{:?}", history.annotations) };
     assert_eq!(
         (partition.from_us, partition.to_us, partition.text.as_str()),
         (1000, 7000, "start-partition majority")
     );
     assert_eq!(
-        account.remarks[0].to_string(),
+        history.remarks[0].to_string(),
         "One operation failed and was left out, since it never took effect."
     );
-    assert_eq!(check(&account.history, STEPS), LinearizabilityVerdict::Yes);
+    assert_eq!(check(&history.history, STEPS), LinearizabilityVerdict::Yes);
     assert!(matches!(
         verdict(&EDN.replace(":read, :value 4", ":read, :value 5")),
         LinearizabilityVerdict::No(_)
@@ -107,7 +107,7 @@ fn a_log_of_jepsens_holds_the_same_history() {
     assert_eq!(lines(&log).len(), 3);
     assert_eq!(read(&LOG.replace(":ok", "\x1b[32m:ok\x1b[0m")).unwrap(), log);
     let operations =
-        |account: &ImportedHistory| -> Vec<Op> { account.history.0.iter().map(|it| it.op.clone()).collect() };
+        |history: &ImportedHistory| -> Vec<Op> { history.history.0.iter().map(|it| it.op.clone()).collect() };
     assert_eq!(operations(&log), operations(&edn));
     let times: Vec<u64> = log.history.0.iter().map(|operation| operation.call_us).collect();
     assert_eq!(times, [0, 3000, 8000]);
@@ -115,16 +115,16 @@ fn a_log_of_jepsens_holds_the_same_history() {
 
 #[test]
 fn porcupines_page_is_read_with_the_testers_notes() {
-    let account = read(PAGE).unwrap();
-    assert_eq!(account.clients, ["client 0", "client 1"]);
+    let history = read(PAGE).unwrap();
+    assert_eq!(history.clients, ["client 0", "client 1"]);
     // A version that a client has read is shown with its value.
-    let [put, _, maybe] = &account.history.0[..] else { panic!("{account:?}") };
+    let [put, _, maybe] = &history.history.0[..] else { panic!("{history:?}") };
     assert_eq!(put.op, Op::Cas { key: "x".into(), expect: None, value: "a (version 1)".into() });
     assert_eq!((&maybe.done, put.call_us, put.done.as_ref().unwrap().at_us), (&None, 0, 4));
-    let [partition] = &account.annotations[..] else { panic!("{:?}", account.annotations) };
+    let [partition] = &history.annotations[..] else { panic!("{:?}", history.annotations) };
     assert_eq!(partition.text, "partition = [[0 1] [2]]");
     assert!(partition.from_us < 4 && partition.to_us > 9, "{partition:?}");
-    assert_eq!(check(&account.history, STEPS), LinearizabilityVerdict::Yes);
+    assert_eq!(check(&history.history, STEPS), LinearizabilityVerdict::Yes);
     // Reading a value with the wrong version is not linearizable.
     assert!(matches!(
         verdict(&PAGE.replace("('a', '1', 'OK')", "('a', '2', 'OK')")),
@@ -136,10 +136,10 @@ fn porcupines_page_is_read_with_the_testers_notes() {
 fn operations_for_porcupine_and_lines_of_ones_own_are_read() {
     assert_eq!(verdict(OPERATIONS), LinearizabilityVerdict::Yes);
     assert!(matches!(verdict(&OPERATIONS.replace("\"ab\"", "\"b\"")), LinearizabilityVerdict::No(_)));
-    let account = read(LINES).unwrap();
-    assert_eq!(account.clients, ["alice", "bob"]);
-    assert_eq!(lines(&account)[1], "bob's ‘get 7’ (called at 6 µs, returned ‘1’ at 9 µs)");
-    assert_eq!((account.history.0.len(), account.remarks.len()), (2, 1));
+    let history = read(LINES).unwrap();
+    assert_eq!(history.clients, ["alice", "bob"]);
+    assert_eq!(lines(&history)[1], "bob's ‘get 7’ (called at 6 µs, returned ‘1’ at 9 µs)");
+    assert_eq!((history.history.0.len(), history.remarks.len()), (2, 1));
     assert_eq!(verdict(LINES), LinearizabilityVerdict::Yes);
 }
 
@@ -193,8 +193,8 @@ fn recordings() -> Vec<Recording> {
     // One of the files lists the others.
     let broken =
         broken.filter_map(|text| RunDocument::from_text(&text).ok()).flat_map(|document| document.branches);
-    let storms = (0..8).map(|seed| storms::extended_fault_run(seed).recording());
-    storms.chain(broken.map(|branch| branch.recording)).collect()
+    let fault_runs = (0..8).map(|seed| storms::extended_fault_run(seed).recording());
+    fault_runs.chain(broken.map(|branch| branch.recording)).collect()
 }
 
 fn written(recording: &Recording, form: ExportFormat) -> String {
@@ -214,18 +214,18 @@ fn our_own_runs_are_judged_alike_in_every_format() {
                 // An export without operations has no recognisable format.
                 continue;
             }
-            let account = read(&text).unwrap();
+            let history = read(&text).unwrap();
             // Compare only the keys whose operations the format supports.
-            let keys: Vec<&str> = account.history.0.iter().filter_map(|it| it.op.key()).collect();
+            let keys: Vec<&str> = history.history.0.iter().filter_map(|it| it.op.key()).collect();
             let same = ours.0.iter().filter(|it| it.op.key().is_some_and(|key| keys.contains(&key)));
             let same = ClientHistory(same.cloned().collect());
-            let (theirs, ours) = (check(&account.history, STEPS), check(&same, STEPS));
+            let (theirs, ours) = (check(&history.history, STEPS), check(&same, STEPS));
             assert_eq!(
                 matches!(theirs, LinearizabilityVerdict::No(_)),
                 matches!(ours, LinearizabilityVerdict::No(_)),
                 "{form:?}\n{text}"
             );
-            operations += account.history.0.len();
+            operations += history.history.0.len();
             wrong += usize::from(matches!(ours, LinearizabilityVerdict::No(_)));
         }
     }
@@ -261,13 +261,13 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
                     assert!(!why.is_empty() && why.chars().count() < 800, "{why}");
                     refused += 1;
                 }
-                Ok(account) => {
+                Ok(history) => {
                     let judgement = judge(
-                        &account.history,
+                        &history.history,
                         LinearizabilityLimits { steps: 2000, ..LinearizabilityLimits::default() },
                         |_| true,
                     );
-                    let drawn = svg(&picture(&account, &judgement));
+                    let drawn = svg(&picture(&history, &judgement));
                     assert!(!drawn.contains("NaN") && !drawn.contains("inf"), "{text}");
                     histories += 1;
                 }

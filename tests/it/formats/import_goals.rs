@@ -6,22 +6,22 @@ const OVSDB: [&str; 3] = ["ovsdb/replaced/a.db", "ovsdb/replaced/b.db", "ovsdb/r
 
 fn import_cluster(paths: &[&str]) -> ClusterLog {
     let read = |path: &&str| {
-        let mut intake = StreamReader::new(path.rsplit('/').next().unwrap());
-        intake
+        let mut reader = StreamReader::new(path.rsplit('/').next().unwrap());
+        reader
             .take(&std::fs::read(format!("{}/tests/foreign/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap())
             .unwrap();
-        intake.finish().unwrap()
+        reader.finish().unwrap()
     };
     merge_files(paths.iter().map(read).collect()).remove(0)
 }
 
 /// Checks a table of goals. Each line expects a source location, `never`, or `?` with the unknown variables.
 fn check(paths: &[&str], table: &str) {
-    let account = import_cluster(paths);
+    let cluster_log = import_cluster(paths);
     for (goal, expected) in table.lines().filter_map(|line| line.split_once(" | ")) {
-        let sought = find_goal(&account, &judge(&account), &goal.parse().unwrap()).unwrap();
+        let sought = find_goal(&cluster_log, &judge(&cluster_log), &goal.parse().unwrap()).unwrap();
         let seen = match sought.fact {
-            Some(fact) => account.place(&account.facts[fact]).to_string(),
+            Some(fact) => cluster_log.place(&cluster_log.facts[fact]).to_string(),
             None if sought.undecided == 0 => "never".into(),
             None => format!("? {}", sought.missing.join(" ")),
         };

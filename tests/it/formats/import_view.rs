@@ -5,9 +5,9 @@ use wavetank::import::diagram::{POINTS_MAX, point_of};
 use wavetank::import::{ClusterLogView, ServerStateField, StreamReader, is_supported, merge_files};
 
 fn view(text: &str) -> ClusterLogView {
-    let mut intake = StreamReader::new("log");
-    intake.take(text.as_bytes()).unwrap();
-    ClusterLogView::of(&merge_files(vec![intake.finish().unwrap()])[0])
+    let mut reader = StreamReader::new("log");
+    reader.take(text.as_bytes()).unwrap();
+    ClusterLogView::of(&merge_files(vec![reader.finish().unwrap()])[0])
 }
 
 /// Formats each arrow by the line numbers of its ends: `1>2`, or `1?2` if it is uncertain.
@@ -58,9 +58,13 @@ fn an_arrow_joins_equal_messages_and_is_uncertain_if_several_fit() {
 
 #[test]
 fn a_message_is_described_with_its_fields() {
-    let told: Vec<_> = view(&trace("s7 r7")).diagram.into_iter().filter_map(|point| point.sentence).collect();
+    let points: Vec<_> =
+        view(&trace("s7 r7")).diagram.into_iter().filter_map(|point| point.sentence).collect();
     let fields = "(term: 3, index: 7, entries: 0)";
-    assert_eq!(told, [format!("1 sends MsgApp to 2 {fields}"), format!("2 receives MsgApp from 1 {fields}")]);
+    assert_eq!(
+        points,
+        [format!("1 sends MsgApp to 2 {fields}"), format!("2 receives MsgApp from 1 {fields}")]
+    );
 }
 
 #[test]
@@ -204,11 +208,11 @@ fn raft_groups_beyond_the_limit_are_not_mixed_with_another() {
             json!({ "id": "a", "state": "LEADER", "term": n, "quorum_needed": 2, "pindex": 1, "pterm": 1, "committed": 1 }),
         )
     };
-    let mut intake = StreamReader::new("raftz");
-    intake
+    let mut reader = StreamReader::new("raftz");
+    reader
         .take(json!({ "$G": serde_json::Map::from_iter((100..400).map(group)) }).to_string().as_bytes())
         .unwrap();
-    let accounts = merge_files(vec![intake.finish().unwrap()]);
-    assert_eq!(accounts.len(), 256);
-    assert!(accounts.iter().all(|account| account.leaders().len() == 1));
+    let cluster_logs = merge_files(vec![reader.finish().unwrap()]);
+    assert_eq!(cluster_logs.len(), 256);
+    assert!(cluster_logs.iter().all(|cluster_log| cluster_log.leaders().len() == 1));
 }

@@ -14,13 +14,13 @@ fn pasted(text: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 /// Formats each key event after its line number and its time in seconds.
-fn key_event_lines(account: &ClusterLog) -> Vec<String> {
-    let start = account.facts[0].at_us.unwrap_or(0);
+fn key_event_lines(cluster_log: &ClusterLog) -> Vec<String> {
+    let start = cluster_log.facts[0].at_us.unwrap_or(0);
     let line = |line: wavetank::import::ImportedKeyEvent| {
-        let fact = &account.facts[line.fact];
+        let fact = &cluster_log.facts[line.fact];
         format!("{} {}s {}", fact.at, (fact.at_us.unwrap_or(0) - start) / 1_000_000, line.sentence)
     };
-    key_events(account).into_iter().map(line).collect()
+    key_events(cluster_log).into_iter().map(line).collect()
 }
 
 #[test]
@@ -120,9 +120,9 @@ fn rafts_sentences_are_recognised_after_anything() {
         "[INFO]\u{a0} raft:\u{a0}entering candidate state: node=\"Node\u{a0}at a:1 [Candidate]\" term=4\n[INFO] raft: election won: term=4 tally=2\n",
         "RAFT [AAAAaaaa - _meta_] Sending out voteRequest {term:4 lastTerm:1 lastIndex:2}\nRAFT [AAAAaaaa - _meta_] Switching to leader\n",
     ] {
-        let account = import_cluster(&pasted(log));
+        let cluster_log = import_cluster(&pasted(log));
         assert_eq!(
-            (Vec::from_iter(account.leaders().into_keys()), account.servers.len()),
+            (Vec::from_iter(cluster_log.leaders().into_keys()), cluster_log.servers.len()),
             (vec![4], 1),
             "{log}"
         );
@@ -148,9 +148,9 @@ fn a_history_is_read_after_a_line_of_text_and_a_failed_write_is_named_as_a_sourc
 
 #[test]
 fn past_a_limit_nothing_has_held_in_any_cluster() {
-    let accounts = opened(&files("made/past-the-limit", &[".log", ".gz"]), 4096).unwrap();
-    assert_eq!(accounts.len(), 257);
-    for judgement in accounts.iter().flat_map(judge) {
+    let cluster_logs = opened(&files("made/past-the-limit", &[".log", ".gz"]), 4096).unwrap();
+    assert_eq!(cluster_logs.len(), 257);
+    for judgement in cluster_logs.iter().flat_map(judge) {
         assert_eq!(judgement.verdict, LogVerdict::Unknown);
         assert!(
             judgement.sentence.to_string().contains("beyond the limit of 256 Raft groups"),

@@ -17,19 +17,27 @@ fn made(name: &str, end: &str) -> ClusterLog {
     import_cluster(&files(&format!("made/{name}"), &[end]))
 }
 
-fn leaders(account: &ClusterLog) -> BTreeMap<u64, &str> {
-    let id = |server: u32| account.servers[server as usize].id.as_str();
-    account.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect()
+fn leaders(cluster_log: &ClusterLog) -> BTreeMap<u64, &str> {
+    let id = |server: u32| cluster_log.servers[server as usize].id.as_str();
+    cluster_log.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect()
 }
 
-fn rollbacks(account: &ClusterLog) -> Vec<String> {
-    let notes = notes(account).into_iter().map(|note| note.to_string());
-    sentences(account).into_iter().chain(notes).filter(|sentence| sentence.contains("comes back")).collect()
+fn rollbacks(cluster_log: &ClusterLog) -> Vec<String> {
+    let notes = notes(cluster_log).into_iter().map(|note| note.to_string());
+    sentences(cluster_log)
+        .into_iter()
+        .chain(notes)
+        .filter(|sentence| sentence.contains("comes back"))
+        .collect()
 }
 
-fn assert_healthy(account: &ClusterLog, name: &str) {
-    assert_eq!((violated(account), damage(account), rollbacks(account)), Default::default(), "{name}");
-    assert!(nothing_read(std::slice::from_ref(account)).is_none(), "{name}");
+fn assert_healthy(cluster_log: &ClusterLog, name: &str) {
+    assert_eq!(
+        (violated(cluster_log), damage(cluster_log), rollbacks(cluster_log)),
+        Default::default(),
+        "{name}"
+    );
+    assert!(nothing_read(std::slice::from_ref(cluster_log)).is_none(), "{name}");
 }
 
 /// The rows of a folder's `status.tsv`: the term, and the leader's name, ID and address.
@@ -67,9 +75,9 @@ fn small_logs_have_their_leaders_and_raise_no_alarm() {
         ("utf16", "etcd.log", etcd),
     ];
     for (name, end, led) in table {
-        let account = made(name, end);
-        assert_eq!(Vec::from_iter(leaders(&account)), *led, "{name}/{end}");
-        assert_healthy(&account, &format!("{name}/{end}"));
+        let cluster_log = made(name, end);
+        assert_eq!(Vec::from_iter(leaders(&cluster_log)), *led, "{name}/{end}");
+        assert_healthy(&cluster_log, &format!("{name}/{end}"));
     }
 }
 
@@ -83,17 +91,21 @@ fn each_server_of_hashicorps_raft_is_counted_once() {
 
 #[test]
 fn a_json_log_without_an_id_is_named_by_its_file() {
-    let account = made("nothing-read", "vault-json-info.log");
-    assert_eq!(Vec::from_iter(account.leaders().into_keys()), [5]);
-    assert!(account.name(account.leaders()[&5].server).contains("vault-json-info"), "{:?}", account.servers);
-    assert_healthy(&account, "vault-json-info.log");
+    let cluster_log = made("nothing-read", "vault-json-info.log");
+    assert_eq!(Vec::from_iter(cluster_log.leaders().into_keys()), [5]);
+    assert!(
+        cluster_log.name(cluster_log.leaders()[&5].server).contains("vault-json-info"),
+        "{:?}",
+        cluster_log.servers
+    );
+    assert_healthy(&cluster_log, "vault-json-info.log");
 }
 
 #[test]
 fn a_nats_vote_is_read_behind_a_prefix() {
-    let account = made("prefixes", "journal-nats.log");
-    let id = |server: u32| account.servers[server as usize].id.as_str();
-    let mut votes = account.facts.iter().filter_map(|fact| match fact.what {
+    let cluster_log = made("prefixes", "journal-nats.log");
+    let id = |server: u32| cluster_log.servers[server as usize].id.as_str();
+    let mut votes = cluster_log.facts.iter().filter_map(|fact| match fact.what {
         LogFactKind::Vote { term, candidate, .. } => Some((id(fact.server), term, id(candidate))),
         _ => None,
     });
@@ -111,15 +123,15 @@ fn a_server_that_comes_back_in_a_lower_term_is_named() {
         ),
     ];
     for (name, causes, term) in table {
-        let account = made(name, ".log");
-        let told = sentences(&account).join("\n");
+        let cluster_log = made(name, ".log");
+        let text = sentences(&cluster_log).join("\n");
         for cause in causes {
-            assert!(told.contains(cause), "{name}: {told}");
-            let mut all = final_states(&account).into_iter();
-            let standing = all.find(|standing| cause.starts_with(account.name(standing.server))).unwrap();
-            assert_eq!(standing.term, term, "{cause}");
+            assert!(text.contains(cause), "{name}: {text}");
+            let mut all = final_states(&cluster_log).into_iter();
+            let state = all.find(|state| cause.starts_with(cluster_log.name(state.server))).unwrap();
+            assert_eq!(state.term, term, "{cause}");
         }
-        for sentence in violated(&account).values() {
+        for sentence in violated(&cluster_log).values() {
             assert!(sentence.starts_with("First, "), "{name}: {sentence}");
         }
     }
@@ -159,16 +171,16 @@ fn no_configuration_is_invented_or_dropped() {
         let sizes: BTreeSet<usize> = facts.into_iter().filter_map(|fact| size(fact.what)).collect();
         assert!(sizes.contains(&3) && !sizes.contains(&never), "{name}: {sizes:?}");
     }
-    let told = sentences(&made("configuration-returns", ".log")).join("\n");
-    assert_eq!(told.matches("uses a configuration").count(), 3, "{told}");
+    let text = sentences(&made("configuration-returns", ".log")).join("\n");
+    assert_eq!(text.matches("uses a configuration").count(), 3, "{text}");
 }
 
 #[test]
 fn a_torn_write_and_a_stuttering_step_are_no_damage() {
     for (name, end) in [("torn", ".wal"), ("stuttering", ".tlc")] {
-        let account = made(name, end);
-        assert_eq!((violated(&account), damage(&account)), Default::default(), "{name}");
-        assert!(nothing_read(&[account]).is_none(), "{name}");
+        let cluster_log = made(name, end);
+        assert_eq!((violated(&cluster_log), damage(&cluster_log)), Default::default(), "{name}");
+        assert!(nothing_read(&[cluster_log]).is_none(), "{name}");
     }
 }
 
@@ -179,11 +191,11 @@ fn gaps_are_mentioned() {
         ("bytes-between-members", "belong to none of its members"),
     ];
     for (name, words) in table {
-        let account = made(name, ".gz");
-        let remarks = account.files.iter().flat_map(|file| &file.damage);
+        let cluster_log = made(name, ".gz");
+        let remarks = cluster_log.files.iter().flat_map(|file| &file.damage);
         let remarks: Vec<String> = remarks.map(|damage| damage.what.to_string()).collect();
         assert!(remarks.iter().any(|remark| remark.contains(words)), "{name}: {remarks:?}");
-        assert_eq!(violated(&account), BTreeMap::new(), "{name}");
+        assert_eq!(violated(&cluster_log), BTreeMap::new(), "{name}");
     }
 }
 
@@ -200,17 +212,17 @@ fn real_logs_have_the_leaders_that_their_clusters_reported() {
         ("etcd-3.4.16/default", &[".wal", ".log.gz"]),
     ];
     for (name, ends) in table {
-        let account = import_cluster(&files(name, ends));
-        assert_healthy(&account, &format!("{name} {ends:?}"));
-        let leaders = account.leaders();
+        let cluster_log = import_cluster(&files(name, ends));
+        assert_healthy(&cluster_log, &format!("{name} {ends:?}"));
+        let leaders = cluster_log.leaders();
         for (term, [server, id, address]) in status(name) {
             let leader =
                 leaders.get(&term).unwrap_or_else(|| panic!("{name} {ends:?}: nobody leads term {term}"));
             if name.ends_with("json") {
-                let file = &account.files[account.facts[leader.fact].file as usize];
+                let file = &cluster_log.files[cluster_log.facts[leader.fact].file as usize];
                 assert_eq!(file.name, format!("{server}.log.gz"), "{name}: term {term}");
             } else {
-                let read = &account.servers[leader.server as usize].id;
+                let read = &cluster_log.servers[leader.server as usize].id;
                 assert!(
                     *read == id || *read == address,
                     "{name} {ends:?}: {read} leads term {term}, not {id}"
@@ -237,8 +249,8 @@ fn nothing_is_read_from_a_nats_log_without_debug_lines() {
 
 #[test]
 fn a_server_whose_data_was_deleted_comes_back_empty() {
-    let etcd = |said: &str| format!("2026-03-09 09:00:01.000000 I | raft: {said}\n");
-    let vault = |said: &str| format!("2026-03-09T09:00:01.000Z [INFO]  storage.raft: {said}\n");
+    let etcd = |message: &str| format!("2026-03-09 09:00:01.000000 I | raft: {message}\n");
+    let vault = |message: &str| format!("2026-03-09T09:00:01.000Z [INFO]  storage.raft: {message}\n");
     let start = "newRaft a1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]";
     let stands = r#"entering candidate state: node="Node at a1 [Candidate]" term=7"#;
     let follows = r#"entering follower state: follower="Node at a1 [Follower]" leader="#;
@@ -247,8 +259,8 @@ fn a_server_whose_data_was_deleted_comes_back_empty() {
         ["a1 became follower at term 4", start].map(etcd).concat(),
         [stands, empty, follows].map(vault).concat(),
     ] {
-        let told = sentences(&import_cluster(&vec![("a1.log".into(), log.into())]));
-        assert_eq!(told.last().unwrap(), "a1 comes back empty: its data was deleted", "{told:?}");
+        let text = sentences(&import_cluster(&vec![("a1.log".into(), log.into())]));
+        assert_eq!(text.last().unwrap(), "a1 comes back empty: its data was deleted", "{text:?}");
     }
 }
 
@@ -269,6 +281,6 @@ fn rotated_files_joined_newest_first_and_overlapping_excerpts_are_one_log() {
 #[test]
 fn each_execution_of_a_shiviz_log_is_a_cluster_log() {
     let execution = "a {\"a\":1}\nsends\nb {\"a\":1,\"b\":1}\nreceives\n";
-    let accounts = opened(&vec![("log".into(), execution.repeat(2).into())], 1 << 16).unwrap();
-    assert_eq!(Vec::from_iter(accounts.iter().map(|account| account.facts.len())), [2, 2]);
+    let cluster_logs = opened(&vec![("log".into(), execution.repeat(2).into())], 1 << 16).unwrap();
+    assert_eq!(Vec::from_iter(cluster_logs.iter().map(|cluster_log| cluster_log.facts.len())), [2, 2]);
 }

@@ -241,13 +241,13 @@ impl HealthyClusterLogs {
     }
 
     /// The Raft group, the term and the leader's ID, in order.
-    fn leaders(&self, accounts: &[ClusterLog]) -> Vec<(Option<String>, u64, String)> {
+    fn leaders(&self, cluster_logs: &[ClusterLog]) -> Vec<(Option<String>, u64, String)> {
         let mut all = Vec::new();
-        for account in accounts {
+        for cluster_log in cluster_logs {
             // Only NATS has several Raft groups. Elsewhere, truncation may remove the cluster's name.
-            let group = account.cluster.clone().filter(|_| account.system == LogFormat::Nats);
-            for (term, leader) in account.leaders() {
-                let id = &account.servers[leader.server as usize].id;
+            let group = cluster_log.cluster.clone().filter(|_| cluster_log.system == LogFormat::Nats);
+            for (term, leader) in cluster_log.leaders() {
+                let id = &cluster_log.servers[leader.server as usize].id;
                 let id = if self.name == VAULT_JSON { "" } else { self.ids.get(id).unwrap_or(id).as_str() };
                 all.push((group.clone(), term, id.to_owned()));
             }
@@ -280,9 +280,12 @@ fn no_form_of_a_healthy_log_raises_an_alarm_or_changes_a_leader() {
                 if is_lossy || (cluster.name == VAULT_JSON && forms.contains(&LogTransformation::Joined)) => {
             }
             Err(why) => fail(format!("refused: {why}")),
-            Ok(accounts) => {
-                accounts.iter().flat_map(|account| violated(account).into_values()).for_each(&mut fail);
-                let leaders = cluster.leaders(&accounts);
+            Ok(cluster_logs) => {
+                cluster_logs
+                    .iter()
+                    .flat_map(|cluster_log| violated(cluster_log).into_values())
+                    .for_each(&mut fail);
+                let leaders = cluster.leaders(&cluster_logs);
                 let is_right = if is_lossy {
                     leaders.iter().all(|leader| clean.contains(leader))
                 } else {
@@ -303,8 +306,9 @@ fn two_leaders_of_a_term_are_found_in_every_lossless_form() {
         ("etcd-3.5.1/rejoined", "n2.log.gz", "became leader at term 3", "became leader at term 2"),
         ("nomad-1.11.3/default", "n1.log.gz", "term=3", "term=2"),
     ];
-    let is_found =
-        |accounts: &[ClusterLog]| accounts.iter().any(|one| violated(one).contains_key("Election Safety"));
+    let is_found = |cluster_logs: &[ClusterLog]| {
+        cluster_logs.iter().any(|one| violated(one).contains_key("Election Safety"))
+    };
     let mut failures = Vec::new();
     for (name, file, right, wrong) in faults {
         let mut logs = logs(name);
@@ -318,7 +322,7 @@ fn two_leaders_of_a_term_are_found_in_every_lossless_form() {
             let mut chance = chance_of(seed);
             let forms =
                 alone.get(seed as usize).map_or_else(|| lossless_forms(&mut chance), |form| vec![*form]);
-            let outcome = read(&logs, &forms, &mut chance).map(|accounts| is_found(&accounts));
+            let outcome = read(&logs, &forms, &mut chance).map(|cluster_logs| is_found(&cluster_logs));
             if outcome != Ok(true) {
                 failures.push(format!("seed {seed}, {name}, {forms:?}: {outcome:?}"));
             }

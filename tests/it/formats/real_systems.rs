@@ -34,31 +34,32 @@ pub(super) fn files(name: &str, ends: &[&str]) -> NamedFiles {
 /// Imports files in chunks of `piece` bytes.
 pub(super) fn opened(files: &NamedFiles, piece: usize) -> Result<Vec<ClusterLog>, String> {
     let read = |(name, bytes): &(String, Vec<u8>)| {
-        let mut intake = StreamReader::new(name);
-        bytes.chunks(piece).try_for_each(|piece| intake.take(piece))?;
-        intake.finish()
+        let mut reader = StreamReader::new(name);
+        bytes.chunks(piece).try_for_each(|piece| reader.take(piece))?;
+        reader.finish()
     };
     files.iter().map(read).collect::<Result<Vec<_>, _>>().map(merge_files).map_err(|why| why.to_string())
 }
 
 /// Imports files that describe exactly one cluster.
 pub(super) fn import_cluster(files: &NamedFiles) -> ClusterLog {
-    let mut accounts = opened(files, 1 << 16).unwrap();
-    assert_eq!(accounts.len(), 1);
-    accounts.remove(0)
+    let mut cluster_logs = opened(files, 1 << 16).unwrap();
+    assert_eq!(cluster_logs.len(), 1);
+    cluster_logs.remove(0)
 }
 
 /// Returns each violated property with its message.
-pub(super) fn violated(account: &ClusterLog) -> BTreeMap<String, String> {
-    let violated = judge(account).into_iter().filter(|judgement| judgement.verdict == LogVerdict::Violated);
+pub(super) fn violated(cluster_log: &ClusterLog) -> BTreeMap<String, String> {
+    let violated =
+        judge(cluster_log).into_iter().filter(|judgement| judgement.verdict == LogVerdict::Violated);
     violated
         .map(|judgement| (judgement.question.name().to_string(), judgement.sentence.to_string()))
         .collect()
 }
 
 /// Damage that no crash explains.
-pub(super) fn damage(account: &ClusterLog) -> Vec<String> {
-    let all = account.files.iter().flat_map(|file| &file.damage).filter(|damage| !damage.usual);
+pub(super) fn damage(cluster_log: &ClusterLog) -> Vec<String> {
+    let all = cluster_log.files.iter().flat_map(|file| &file.damage).filter(|damage| !damage.usual);
     all.map(|damage| format!("{}: {}", damage.at, damage.what)).collect()
 }
 
@@ -84,27 +85,29 @@ const MOMENTS: &[(&str, &[&str])] = &[
 fn healthy_clusters_raise_no_alarm_in_any_order_of_their_files_and_alone() {
     for (name, ends) in MOMENTS {
         let mut files = files(name, ends);
-        let told = |accounts: &[ClusterLog]| -> Vec<String> {
-            accounts
+        let describe = |cluster_logs: &[ClusterLog]| -> Vec<String> {
+            cluster_logs
                 .iter()
-                .flat_map(|account| key_events(account).into_iter().map(|line| line.sentence.to_string()))
+                .flat_map(|cluster_log| {
+                    key_events(cluster_log).into_iter().map(|line| line.sentence.to_string())
+                })
                 .collect()
         };
         let all = opened(&files, 1 << 16).unwrap();
         for _ in 0..files.len() {
             files.rotate_left(1);
-            let accounts = opened(&files, 1 << 16).unwrap();
-            assert_eq!(accounts.len(), all.len(), "{name}");
-            for account in &accounts {
-                assert_eq!((violated(account), damage(account)), Default::default(), "{name}");
+            let cluster_logs = opened(&files, 1 << 16).unwrap();
+            assert_eq!(cluster_logs.len(), all.len(), "{name}");
+            for cluster_log in &cluster_logs {
+                assert_eq!((violated(cluster_log), damage(cluster_log)), Default::default(), "{name}");
             }
-            let (mut now, mut before) = (told(&accounts), told(&all));
+            let (mut now, mut before) = (describe(&cluster_logs), describe(&all));
             now.sort();
             before.sort();
             assert_eq!(now, before, "{name}");
-            for account in opened(&vec![files[0].clone()], 1 << 16).unwrap() {
+            for cluster_log in opened(&vec![files[0].clone()], 1 << 16).unwrap() {
                 assert_eq!(
-                    (violated(&account), damage(&account)),
+                    (violated(&cluster_log), damage(&cluster_log)),
                     Default::default(),
                     "{name}: {}",
                     files[0].0
@@ -131,9 +134,9 @@ fn a_file_that_a_crash_cut_off_anywhere_is_no_alarm() {
         for at in (200..files[0].1.len()).step_by(7) {
             let mut files = files.clone();
             files[0].1.truncate(at);
-            for account in opened(&files, 1 << 16).unwrap() {
+            for cluster_log in opened(&files, 1 << 16).unwrap() {
                 assert_eq!(
-                    (violated(&account), damage(&account)),
+                    (violated(&cluster_log), damage(&cluster_log)),
                     Default::default(),
                     "{name}, cut off at {at}"
                 );
@@ -143,11 +146,11 @@ fn a_file_that_a_crash_cut_off_anywhere_is_no_alarm() {
 }
 
 /// Parses the output of OVSDB's `cluster/status`.
-fn parse_ovsdb_status(account: &ClusterLog, name: &str, text: &str) -> ImportedServerState {
+fn parse_ovsdb_status(cluster_log: &ClusterLog, name: &str, text: &str) -> ImportedServerState {
     let field = |field: &str| text.lines().find_map(|line| line.strip_prefix(field)).unwrap().trim();
     let server = |text: &str| {
         let name = if text == "self" { name } else { text };
-        account.servers.iter().position(|server| server.name == name).map(|place| place as u32)
+        cluster_log.servers.iter().position(|server| server.name == name).map(|place| place as u32)
     };
     // `Log: [2, 7]` has the entries 2 to 6.
     let last = field("Log: [").trim_end_matches(']').split(", ").nth(1).unwrap().parse::<u64>().unwrap() - 1;
@@ -167,14 +170,14 @@ fn parse_ovsdb_status(account: &ClusterLog, name: &str, text: &str) -> ImportedS
 fn ovsdb_files_agree_with_cluster_status() {
     for moment in ["healthy", "rejoined", "replaced"] {
         let name = format!("ovsdb/{moment}");
-        let account = import_cluster(&files(&name, &[".db"]));
+        let cluster_log = import_cluster(&files(&name, &[".db"]));
         for (file, text) in files(&name, &[".status"]) {
-            let said = parse_ovsdb_status(
-                &account,
+            let reported = parse_ovsdb_status(
+                &cluster_log,
                 file.trim_end_matches(".status"),
                 &String::from_utf8(text).unwrap(),
             );
-            assert_eq!(final_states(&account)[said.server as usize], said, "{name}/{file}");
+            assert_eq!(final_states(&cluster_log)[reported.server as usize], reported, "{name}/{file}");
         }
     }
 }
@@ -184,18 +187,18 @@ fn etcd_logs_agree_with_endpoint_status() {
     for name in ["etcd-3.5.1/rejoined", "etcd-3.5.1/replaced", "etcd-3.4.23/rejoined", "etcd-3.4.23/replaced"]
     {
         for ends in [&[".wal", ".log.gz"][..], &[".wal"]] {
-            let account = import_cluster(&files(name, ends));
+            let cluster_log = import_cluster(&files(name, ends));
             for (file, text) in files(name, &[".status"]) {
                 let status: Value = serde_json::from_slice(&text).unwrap();
                 let status = &status[0]["Status"];
                 let number = |value: &Value| value.as_u64().unwrap();
                 let server = |value: &Value| {
                     let id = format!("{:x}", number(value));
-                    account.servers.iter().position(|server| server.id == id).unwrap() as u32
+                    cluster_log.servers.iter().position(|server| server.id == id).unwrap() as u32
                 };
                 let own = server(&status["header"]["member_id"]);
-                let read = final_states(&account)[own as usize].clone();
-                assert_eq!(account.name(own), file.trim_end_matches(".status"));
+                let read = final_states(&cluster_log)[own as usize].clone();
+                assert_eq!(cluster_log.name(own), file.trim_end_matches(".status"));
                 assert_eq!(read.term, number(&status["raftTerm"]), "{name}/{file}");
                 assert_eq!(read.leader, Some(server(&status["leader"])), "{name}/{file}");
                 // The file's commitIndex may lag, since it is persisted only with the next write.
@@ -210,45 +213,51 @@ fn etcd_logs_agree_with_endpoint_status() {
 /// etcd's own logs of this run name a leader for each of the terms 2 to 9.
 #[test]
 fn votes_in_write_ahead_logs_are_counted_against_the_configuration_of_their_time() {
-    let account = import_cluster(&files("etcd-3.5.1/members", &[".wal"]));
-    let told: String = key_events(&account).iter().map(|line| line.sentence.to_string()).collect();
-    let led: Vec<u64> = (1..=12).filter(|term| told.contains(&format!("leads term {term}:"))).collect();
+    let cluster_log = import_cluster(&files("etcd-3.5.1/members", &[".wal"]));
+    let text: String = key_events(&cluster_log).iter().map(|line| line.sentence.to_string()).collect();
+    let led: Vec<u64> = (1..=12).filter(|term| text.contains(&format!("leads term {term}:"))).collect();
     assert_eq!(led, Vec::from_iter(2..=9));
-    assert_eq!(violated(&account), BTreeMap::new());
+    assert_eq!(violated(&cluster_log), BTreeMap::new());
 }
 
 /// Lines of NATS 2.15.1. `/raftz` of this server said term 7.
 #[test]
 fn a_nats_server_that_joins_after_the_election_is_in_the_leaders_term() {
-    let line = |said| format!("[1] 2026/12/25 02:30:51.432868 [DBG] RAFT [C7B8kAbl - _meta_] {said}\n");
-    for said in [
+    let line = |message| format!("[1] 2026/12/25 02:30:51.432868 [DBG] RAFT [C7B8kAbl - _meta_] {message}\n");
+    for message in [
         "Stepping down from candidate, detected higher term: 7 vs 1",
         "AppendEntry did not match [7:8] with [0:0]",
     ] {
-        let log = ["Switching to follower", said, "Switching to follower"].map(line).concat();
-        assert_eq!(final_states(&import_cluster(&vec![("n4.log".into(), log.into())]))[0].term, 7, "{said}");
+        let log = ["Switching to follower", message, "Switching to follower"].map(line).concat();
+        assert_eq!(
+            final_states(&import_cluster(&vec![("n4.log".into(), log.into())]))[0].term,
+            7,
+            "{message}"
+        );
     }
 }
 
 #[test]
 fn nats_logs_agree_with_raftz() {
     for name in ["nats-2.15.1/healthy", "nats-2.15.1/rejoined"] {
-        let accounts = opened(&files(name, &[".log.gz"]), 1 << 16).unwrap();
-        let account = accounts.iter().find(|account| account.cluster.as_deref() == Some("_meta_")).unwrap();
+        let cluster_logs = opened(&files(name, &[".log.gz"]), 1 << 16).unwrap();
+        let cluster_log =
+            cluster_logs.iter().find(|cluster_log| cluster_log.cluster.as_deref() == Some("_meta_")).unwrap();
         for (file, text) in files(name, &[".status"]) {
             let status: Value = serde_json::from_slice(&text).unwrap();
             let status = &status["$SYS"]["_meta_"];
             let server = |field: &str| {
-                let place = account.servers.iter().position(|server| status[field] == server.id.as_str());
+                let place = cluster_log.servers.iter().position(|server| status[field] == server.id.as_str());
                 place.map(|place| place as u32)
             };
             let own = server("id").unwrap();
-            let read = final_states(account)[own as usize].clone();
-            assert_eq!(account.name(own), file.trim_end_matches(".status"));
+            let read = final_states(cluster_log)[own as usize].clone();
+            assert_eq!(cluster_log.name(own), file.trim_end_matches(".status"));
             let role =
                 if status["state"] == "LEADER" { ImportedRole::Leader } else { ImportedRole::Follower };
-            let said = (status["term"].as_u64().unwrap(), server("leader"), server("voted_for"), Some(role));
-            assert_eq!((read.term, read.leader, read.vote, read.role), said, "{name}/{file}");
+            let reported =
+                (status["term"].as_u64().unwrap(), server("leader"), server("voted_for"), Some(role));
+            assert_eq!((read.term, read.leader, read.vote, read.role), reported, "{name}/{file}");
         }
     }
 }
@@ -256,17 +265,17 @@ fn nats_logs_agree_with_raftz() {
 /// `/raftz` supplies the log lengths that NATS's server logs lack.
 #[test]
 fn raftz_output_is_read_too() {
-    let account = import_cluster(&files("nats-2.15.1/rejoined", &[".status"]));
-    assert_eq!(account.cluster.as_deref(), Some("_meta_"));
-    let read = |standing: ImportedServerState| {
-        let name = |server: u32| account.name(server).to_string();
-        let (leader, vote) = (standing.leader.map(name), standing.vote.map(name));
-        (name(standing.server), standing.term, leader, vote, standing.last, standing.commit)
+    let cluster_log = import_cluster(&files("nats-2.15.1/rejoined", &[".status"]));
+    assert_eq!(cluster_log.cluster.as_deref(), Some("_meta_"));
+    let read = |state: ImportedServerState| {
+        let name = |server: u32| cluster_log.name(server).to_string();
+        let (leader, vote) = (state.leader.map(name), state.vote.map(name));
+        (name(state.server), state.term, leader, vote, state.last, state.commit)
     };
     let n1 = || Some("n1".to_string());
     let all = [("n1", n1()), ("n2", n1()), ("n3", None)];
     let all = all.map(|(name, vote)| (name.to_string(), 5, n1(), vote, Some(6), Some(6)));
-    assert_eq!(final_states(&account).into_iter().map(read).collect::<Vec<_>>(), all);
+    assert_eq!(final_states(&cluster_log).into_iter().map(read).collect::<Vec<_>>(), all);
 }
 
 #[test]
@@ -277,10 +286,10 @@ fn journals_of_pysyncobj_agree_with_its_status() {
         let status: Value = serde_json::from_slice(&text).unwrap();
         let journal = file.replace("status", "journal");
         let server = read.servers.iter().position(|server| server.name == journal).unwrap();
-        let standing = &final_states(&read)[server];
-        assert_eq!(status["raft_term"], standing.term, "{file}");
-        assert_eq!(status["commit_idx"], standing.commit.unwrap(), "{file}");
-        assert_eq!(status["log_len"], standing.last.unwrap(), "{file}");
+        let state = &final_states(&read)[server];
+        assert_eq!(status["raft_term"], state.term, "{file}");
+        assert_eq!(status["commit_idx"], state.commit.unwrap(), "{file}");
+        assert_eq!(status["log_len"], state.last.unwrap(), "{file}");
     }
     // Entry 4 of n2 has another term. All three have committed it.
     let n2 = files.iter_mut().find(|(name, _)| name == "n2.journal").unwrap();
@@ -293,13 +302,13 @@ fn journals_of_pysyncobj_agree_with_its_status() {
 
 #[test]
 fn logs_of_hashicorps_raft_agree_with_its_stats() {
-    let account = import_cluster(&files("hashicorp-1.1.2", &[".log"]));
+    let cluster_log = import_cluster(&files("hashicorp-1.1.2", &[".log"]));
     for (file, text) in files("hashicorp-1.1.2", &[".status"]) {
         let status: Value = serde_json::from_slice(&text).unwrap();
         let server = |field: &str| {
-            account.servers.iter().position(|server| status[field] == server.id.as_str()).unwrap() as u32
+            cluster_log.servers.iter().position(|server| status[field] == server.id.as_str()).unwrap() as u32
         };
-        let read = final_states(&account)[server("id") as usize].clone();
+        let read = final_states(&cluster_log)[server("id") as usize].clone();
         assert_eq!(status["term"], read.term.to_string().as_str(), "{file}");
         assert_eq!(read.leader, Some(server("leader")), "{file}");
         assert_eq!(read.role == Some(ImportedRole::Leader), status["state"] == "Leader", "{file}");
@@ -323,9 +332,9 @@ fn faults_in_ovsdb_files_are_found_and_named() {
     let mut files = files("ovsdb/replaced", &[".db"]);
     let at = files[0].1.windows(5).position(|word| word == b"\"one\"").unwrap();
     files[0].1[at + 1] = b'x';
-    let account = import_cluster(&files);
-    assert_eq!(damage(&account).len(), 1, "{:?}", damage(&account));
-    assert_eq!(final_states(&account)[0].last, Some(10));
+    let cluster_log = import_cluster(&files);
+    assert_eq!(damage(&cluster_log).len(), 1, "{:?}", damage(&cluster_log));
+    assert_eq!(final_states(&cluster_log)[0].last, Some(10));
 }
 
 /// Applies `change` to the records of an etcd write-ahead log, and encodes them again with valid CRCs.
@@ -426,16 +435,16 @@ fn faults_in_etcds_write_ahead_log_are_found_and_named() {
 #[test]
 fn counterexamples_of_specifications_show_what_their_model_checkers_found() {
     for file in ["two-leaders.tlc", "two-leaders.tlc.json", "two-leaders.itf.json"] {
-        let account = import_cluster(&files("tla", &[file]));
-        let violated = violated(&account);
+        let cluster_log = import_cluster(&files("tla", &[file]));
+        let violated = violated(&cluster_log);
         assert!(
             violated.get("Election Safety").is_some_and(|why| why.starts_with("Term 2 has two leaders")),
             "{violated:?}"
         );
         assert!(violated.contains_key("One Vote"), "{file}: {violated:?}");
-        assert_eq!(damage(&account), Vec::<String>::new());
+        assert_eq!(damage(&cluster_log), Vec::<String>::new());
         assert_eq!(
-            account.servers.iter().map(|server| server.name.as_str()).collect::<Vec<_>>(),
+            cluster_log.servers.iter().map(|server| server.name.as_str()).collect::<Vec<_>>(),
             ["s1", "s2", "s3"]
         );
     }
@@ -551,11 +560,11 @@ fn whatever_is_changed_in_files_they_are_judged_or_refused_in_a_sentence() {
             }
         }
         match opened(&files, 1 << 16) {
-            Ok(accounts) => {
+            Ok(cluster_logs) => {
                 judged += 1;
-                for account in &accounts {
-                    assert!(!ClusterLogView::with_goal(account, Some(&goal)).verdicts.is_empty());
-                    systems.insert(account.system);
+                for cluster_log in &cluster_logs {
+                    assert!(!ClusterLogView::with_goal(cluster_log, Some(&goal)).verdicts.is_empty());
+                    systems.insert(cluster_log.system);
                 }
             }
             Err(why) => {
@@ -577,8 +586,8 @@ fn gunzipped(bytes: &[u8]) -> Vec<u8> {
 #[test]
 fn every_question_has_an_answer_or_a_reason() {
     for (name, ends) in MOMENTS {
-        for account in opened(&files(name, ends), 1 << 16).unwrap() {
-            let judgements = judge(&account);
+        for cluster_log in opened(&files(name, ends), 1 << 16).unwrap() {
+            let judgements = judge(&cluster_log);
             assert_eq!(judgements.len(), LogCheck::ALL.len());
             for judgement in judgements {
                 assert!(judgement.sentence.to_string().len() > 3, "{name}: {judgement:?}");
@@ -587,33 +596,35 @@ fn every_question_has_an_answer_or_a_reason() {
     }
 }
 
-pub(super) fn sentences(account: &ClusterLog) -> Vec<String> {
-    key_events(account).into_iter().map(|line| line.sentence.to_string()).collect()
+pub(super) fn sentences(cluster_log: &ClusterLog) -> Vec<String> {
+    key_events(cluster_log).into_iter().map(|line| line.sentence.to_string()).collect()
 }
 
 #[test]
 fn an_etcd_leader_that_was_removed_leads_no_longer() {
     for (name, end) in [("etcd-3.5.1/removed", ".log.gz"), ("etcd-3.5.1/members", ".wal")] {
-        let account = import_cluster(&files(name, &[end]));
-        let left = account.facts.iter().find(|fact| fact.what == LogFactKind::Left).expect(name).server;
-        let standing = &final_states(&account)[left as usize];
-        assert_eq!(account.leaders()[&standing.term].server, left, "{name}");
-        assert_eq!((standing.role, standing.leader), (None, None), "{name}");
+        let cluster_log = import_cluster(&files(name, &[end]));
+        let left = cluster_log.facts.iter().find(|fact| fact.what == LogFactKind::Left).expect(name).server;
+        let state = &final_states(&cluster_log)[left as usize];
+        assert_eq!(cluster_log.leaders()[&state.term].server, left, "{name}");
+        assert_eq!((state.role, state.leader), (None, None), "{name}");
     }
 }
 
 #[test]
 fn every_pre_vote_that_etcd_grants_is_read() {
     let files = unpacked(files("etcd-3.5.1/removed", &[".log.gz"]));
-    let account = import_cluster(&files);
-    let granted =
-        account.facts.iter().filter(|fact| matches!(fact.what, LogFactKind::PreVote { granted: true, .. }));
+    let cluster_log = import_cluster(&files);
+    let granted = cluster_log
+        .facts
+        .iter()
+        .filter(|fact| matches!(fact.what, LogFactKind::PreVote { granted: true, .. }));
     assert_eq!(granted.count(), String::from_utf8_lossy(&files[0].1).matches("cast MsgPreVote").count());
-    assert!(sentences(&account).contains(&"n1, in term 2, grants 796dded39052272b a PreVote".into()));
+    assert!(sentences(&cluster_log).contains(&"n1, in term 2, grants 796dded39052272b a PreVote".into()));
 }
 
 #[test]
 fn an_etcd_leader_that_was_killed_restarts_without_stepping_down() {
-    let told = sentences(&import_cluster(&files("etcd-3.5.1/rejoined", &[".log.gz"]))).join("\n");
-    assert!(told.contains("restarts") && !told.contains("steps down"), "{told}");
+    let text = sentences(&import_cluster(&files("etcd-3.5.1/rejoined", &[".log.gz"]))).join("\n");
+    assert!(text.contains("restarts") && !text.contains("steps down"), "{text}");
 }

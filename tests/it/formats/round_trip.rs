@@ -36,11 +36,11 @@ impl ReplayListener for ObservedElections {
 
     fn hear(&mut self, ReplayedEvent { world, .. }: ReplayedEvent) -> io::Result<()> {
         for server in world.servers() {
-            let (brief, id) = (server.summary(), server.node.id().number().to_string());
-            if brief.up && brief.role == RoleName::Leader {
-                self.leaders.insert((brief.term.0, id.clone()));
+            let (summary, id) = (server.summary(), server.node.id().number().to_string());
+            if summary.up && summary.role == RoleName::Leader {
+                self.leaders.insert((summary.term.0, id.clone()));
                 if server.disk.queue.is_empty() {
-                    self.settled.insert((brief.term.0, id.clone()));
+                    self.settled.insert((summary.term.0, id.clone()));
                 }
             }
             // Nobody learns of a vote that is not on disk.
@@ -54,9 +54,9 @@ impl ReplayListener for ObservedElections {
 }
 
 /// Compares an imported log with the leaders and votes of the original run.
-fn compare(account: &ClusterLog, was: &ObservedElections, seed: u64) {
-    let id = |server: u32| account.servers[server as usize].id.clone();
-    let leaders = account.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
+fn compare(cluster_log: &ClusterLog, was: &ObservedElections, seed: u64) {
+    let id = |server: u32| cluster_log.servers[server as usize].id.clone();
+    let leaders = cluster_log.leaders().into_iter().map(|(term, leader)| (term, id(leader.server))).collect();
     assert!(
         was.settled.is_subset(&leaders) && leaders.is_subset(&was.leaders),
         "seed {seed}: {leaders:?}, {was:?}"
@@ -65,7 +65,7 @@ fn compare(account: &ClusterLog, was: &ObservedElections, seed: u64) {
         LogFactKind::Vote { term, candidate, .. } => Some((term, id(fact.server), id(candidate))),
         _ => None,
     };
-    assert_eq!(account.facts.iter().filter_map(vote).collect::<BTreeSet<_>>(), was.votes, "seed {seed}");
+    assert_eq!(cluster_log.facts.iter().filter_map(vote).collect::<BTreeSet<_>>(), was.votes, "seed {seed}");
 }
 
 #[test]
@@ -87,39 +87,39 @@ fn a_run_that_is_read_again_is_the_same() {
             replay_into(&run.recording(), &mut listeners).unwrap();
             listeners.0
         };
-        let mut intake = StreamReader::new("run.ndjson");
-        intake.take(&text).unwrap();
-        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
+        let mut reader = StreamReader::new("run.ndjson");
+        reader.take(&text).unwrap();
+        let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         let violated =
-            judge(&account).into_iter().find(|judgement| judgement.verdict == LogVerdict::Violated);
+            judge(&cluster_log).into_iter().find(|judgement| judgement.verdict == LogVerdict::Violated);
         assert!(violated.is_none(), "seed {seed}: {violated:?}");
-        compare(&account, &was, seed);
-        for standing in final_states(&account) {
-            let named = &account.servers[standing.server as usize];
+        compare(&cluster_log, &was, seed);
+        for state in final_states(&cluster_log) {
+            let named = &cluster_log.servers[state.server as usize];
             let Some(server) =
                 run.world().servers().iter().find(|it| it.node.id().number().to_string() == named.id)
             else {
                 panic!("seed {seed}: who is {named:?}?")
             };
-            let brief = server.summary();
+            let summary = server.summary();
             // A server that is down or has pending writes has a final state that was not exported.
-            if !brief.up || !server.disk.queue.is_empty() {
+            if !summary.up || !server.disk.queue.is_empty() {
                 continue;
             }
-            let leads = standing.role == Some(ImportedRole::Leader);
+            let leads = state.role == Some(ImportedRole::Leader);
             assert_eq!(
-                (standing.term, standing.last.unwrap_or(0), leads),
-                (brief.term.0, brief.last_index.0, brief.role == RoleName::Leader),
+                (state.term, state.last.unwrap_or(0), leads),
+                (summary.term.0, summary.last_index.0, summary.role == RoleName::Leader),
                 "seed {seed}, {}",
                 server.node.id()
             );
             // etcd's followers keep commitIndex across a restart, and ignore leaderCommit in a request that
             // begins before it.
-            let commit = standing.commit.unwrap_or(0);
-            assert!(commit <= run.checker().committed().0, "seed {seed}: {standing:?}");
-            assert!(!leads || commit >= brief.commit.0, "seed {seed}: {standing:?}");
-            let vote = standing.vote.map(|vote| account.servers[vote as usize].id.clone());
-            assert_eq!(vote, brief.voted_for.map(|id| id.number().to_string()), "seed {seed}: {standing:?}");
+            let commit = state.commit.unwrap_or(0);
+            assert!(commit <= run.checker().committed().0, "seed {seed}: {state:?}");
+            assert!(!leads || commit >= summary.commit.0, "seed {seed}: {state:?}");
+            let vote = state.vote.map(|vote| cluster_log.servers[vote as usize].id.clone());
+            assert_eq!(vote, summary.voted_for.map(|id| id.number().to_string()), "seed {seed}: {state:?}");
             compared += 1;
             led += u64::from(leads);
         }
@@ -138,17 +138,17 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
         }
         let mut text = Vec::new();
         replay_into(&run.recording(), &mut ExportFormat::Shiviz.writer(&mut text, &|_| ())).unwrap();
-        let mut intake = StreamReader::new("run.log");
-        intake.take(&text).unwrap();
-        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
+        let mut reader = StreamReader::new("run.log");
+        reader.take(&text).unwrap();
+        let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         // The log has two header lines, then two lines for each event.
         assert_eq!(
-            account.facts.len(),
+            cluster_log.facts.len(),
             (String::from_utf8(text).unwrap().lines().count() - 2) / 2,
             "seed {seed}"
         );
         let mut seen = BTreeMap::new();
-        for fact in &account.facts {
+        for fact in &cluster_log.facts {
             let LogFactKind::Event { clock, .. } = &fact.what else { panic!("seed {seed}: {fact:?}") };
             *seen.entry(fact.server).or_insert(0) += 1;
             for (server, events) in clock {
@@ -164,17 +164,17 @@ fn a_log_for_shiviz_that_is_read_again_has_every_event_after_its_causes() {
 
 #[test]
 fn events_for_shiviz_are_read_before_after_and_beside_their_clocks() {
-    let told = |text: &str| {
-        let mut intake = StreamReader::new("any.log");
-        intake.take(text.as_bytes()).unwrap();
-        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
+    let describe = |text: &str| {
+        let mut reader = StreamReader::new("any.log");
+        reader.take(text.as_bytes()).unwrap();
+        let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
         let event = |fact: &LogFact| match &fact.what {
             LogFactKind::Event { text, .. } => {
-                (account.servers[fact.server as usize].id.clone(), text.to_string())
+                (cluster_log.servers[fact.server as usize].id.clone(), text.to_string())
             }
             other => panic!("{other:?}"),
         };
-        account.facts.iter().map(event).collect::<Vec<_>>()
+        cluster_log.facts.iter().map(event).collect::<Vec<_>>()
     };
     let expected = [("a".to_string(), "sends".to_string()), ("b".into(), "receives".into())];
     let logs = [
@@ -183,6 +183,6 @@ fn events_for_shiviz_are_read_before_after_and_beside_their_clocks() {
         "a {\"a\":1} sends\nb {\"a\":1,\"b\":1} receives\n",
     ];
     for log in logs {
-        assert_eq!(told(log), expected, "{log}");
+        assert_eq!(describe(log), expected, "{log}");
     }
 }

@@ -8,9 +8,9 @@ const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
 const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
 
 fn lesson_errors(text: &str) -> String {
-    let flaws =
-        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
-    flaws.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+    let errors = parse_presented(text)
+        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
 fn assignment(text: &str) -> AssignmentGrader {
@@ -46,8 +46,8 @@ fn a_question_that_cannot_work_is_refused_with_the_cause() {
         ("S1 3 / S2 334 / S3 335", "servers 3", "need a state in a “start” block"),
     ] {
         assert!(EXAM.contains(from), "{from}");
-        let said = lesson_errors(&EXAM.replace(from, to));
-        assert!(said.contains(expected), "{to}: {said}");
+        let errors = lesson_errors(&EXAM.replace(from, to));
+        assert!(errors.contains(expected), "{to}: {errors}");
     }
 }
 
@@ -138,8 +138,8 @@ fn nothing_that_follows_the_reason_reaches_the_copy() {
         assert_eq!(longer.replace('\n', ""), copy.replace('\n', ""), "{more}");
     }
     // Before a goal, a paragraph may be the task.
-    let flaws = without_solutions(&text.replacen("\n---\n", "", 1)).unwrap_err();
-    assert!(flaws[0].line == 20 && flaws[0].to_string().contains("move it above"), "{flaws:?}");
+    let errors = without_solutions(&text.replacen("\n---\n", "", 1)).unwrap_err();
+    assert!(errors[0].line == 20 && errors[0].to_string().contains("move it above"), "{errors:?}");
 }
 
 #[test]
@@ -147,9 +147,9 @@ fn a_directive_in_another_spelling_is_reported_at_its_own_line() {
     let text = include_str!("../../foreign/made/teacher/week1.md");
     let lines_with = |line: &str| {
         let text = text.replace("Now elect [S2].\n", &format!("Now elect [S2].\n{line}\n"));
-        let flaws = parse_presented(&text)
-            .map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
-        flaws.iter().map(|flaw| flaw.line).collect::<Vec<_>>()
+        let errors = parse_presented(&text)
+            .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+        errors.iter().map(|error| error.line).collect::<Vec<_>>()
     };
     for line in [
         "Points: 2",

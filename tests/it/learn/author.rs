@@ -14,7 +14,7 @@ fn played(from: &Run, lines: &[&str]) -> Run {
     let mut run = from.clone();
     LessonScript::read(&lines)
         .and_then(|script| script.perform(&mut run))
-        .unwrap_or_else(|flaw| panic!("{flaw}"));
+        .unwrap_or_else(|error| panic!("{error}"));
     run
 }
 
@@ -45,8 +45,8 @@ fn whatever_was_played_comes_back_as_the_commands_of_a_lesson() {
         let mut lines = opening(&recording.setup, &recording.start);
         lines.extend(commands(&mut Run::new(&setup).unwrap(), &recording));
         let text = format!("# A\nminutes: 1\n\nA.\n\n```start\n{}\n```\n", lines.join("\n"));
-        let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{seed}: {}\n{text}", flaws[0]));
-        let again = lesson.opening(0).unwrap_or_else(|flaw| panic!("{seed}: {flaw}\n{text}"));
+        let lesson = parse(&text).unwrap_or_else(|errors| panic!("{seed}: {}\n{text}", errors[0]));
+        let again = lesson.opening(0).unwrap_or_else(|error| panic!("{seed}: {error}\n{text}"));
         assert_eq!(again.world().setup(), &recording.setup, "{seed}");
         assert_eq!(look(&again), look(&run), "{seed}\n{text}");
         lines_seen += lines.len();
@@ -56,34 +56,34 @@ fn whatever_was_played_comes_back_as_the_commands_of_a_lesson() {
 
 #[test]
 fn goals_are_proposed_from_what_has_changed_the_most_informative_first() {
-    let told = |before: &Run, lines: &[&str]| -> Vec<String> {
+    let proposal_texts = |before: &Run, lines: &[&str]| -> Vec<String> {
         proposals(before, &played(before, lines)).iter().map(|it| it.goal.to_string()).collect()
     };
     let begun = begun(3);
     let elected = ["timeout S1", "exchange S1 S2"];
-    let first = told(&begun, &elected);
+    let first = proposal_texts(&begun, &elected);
     assert_eq!(first[0], "role(S1) = leader");
     assert!(first.contains(&"vote(S2) = S1".into()) && first.len() >= 3, "{first:?}");
 
     let leader = played(&begun, &elected);
     let written = ["propose S1 x=5", "deliver S1 S2", "deliver S1 S2", "deliver S2 S1", "deliver S2 S1"];
-    let second = told(&leader, &written);
+    let second = proposal_texts(&leader, &written);
     assert_eq!(second[0], "committed(1)", "{second:?}");
 
     // S2 has voted in term 1, so S3 needs another term.
     let deposed = ["timeout S3", "drop S3 S2", "timeout S3", "exchange S3 S2"];
-    let two = told(&leader, &deposed);
+    let two = proposal_texts(&leader, &deposed);
     assert_eq!(two[0], "leaders >= 2", "{two:?}");
 
     // An entry that is created and lost during the run. At first it is still on a disk.
     let mut lines = [&["propose S1 x=5", "kill S1"][..], &deposed, &["propose S3 x=6"]].concat();
-    let kept = told(&leader, &lines);
+    let kept = proposal_texts(&leader, &lines);
     assert!(!kept.iter().any(|goal| goal.starts_with("lost")), "{kept:?}");
     lines.extend(["restart S1", "manual off", "wait 1s"]);
-    let overwritten = told(&leader, &lines);
+    let overwritten = proposal_texts(&leader, &lines);
     assert_eq!(overwritten[0], "lost(1 of term 1)", "{overwritten:?}");
 
-    assert_eq!(told(&begun, &["wait 1ms"]), [""; 0], "nothing has changed");
+    assert_eq!(proposal_texts(&begun, &["wait 1ms"]), [""; 0], "nothing has changed");
 }
 
 /// Returns a recorded lesson in which electing S1 is the goal, and electing S2 the mistake.
@@ -118,9 +118,9 @@ fn a_played_lesson_is_a_file_that_the_checker_finds_good() {
     for challenge in [false, true] {
         draft.challenge = challenge;
         let text = draft.to_markdown().unwrap();
-        let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{}\n{text}", flaws[0]));
-        let flaws: Vec<String> = judge(&lesson).iter().map(ToString::to_string).collect();
-        assert_eq!(flaws, [""; 0], "{text}");
+        let lesson = parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
+        let errors: Vec<String> = judge(&lesson).iter().map(ToString::to_string).collect();
+        assert_eq!(errors, [""; 0], "{text}");
         assert_eq!(lesson.par.map(|par| par.gestures), challenge.then_some(2), "{text}");
         assert_eq!((lesson.steps.len(), lesson.steps[0].goals.len()), (2, 1));
     }
@@ -149,7 +149,7 @@ fn what_an_author_types_stays_text() {
         "goal: be quick\n- one\n```solution\nkill S1\n---\n# A title\n<script>alert(1)</script>".into();
     draft.title = "A\nminutes: 0".into();
     let text = draft.to_markdown().unwrap();
-    let lesson = parse(&text).unwrap_or_else(|flaws| panic!("{}\n{text}", flaws[0]));
+    let lesson = parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
     assert_eq!((lesson.steps.len(), lesson.steps[0].prose.len()), (2, 7));
     assert_eq!(lesson.title, "A minutes: 0");
     assert_eq!(judge(&lesson), []);
@@ -180,9 +180,9 @@ fn the_documentation_shows_a_recorded_lesson_as_it_is_written() {
 fn a_lesson_that_would_keep_the_page_from_answering_is_refused() {
     let waits = "wait 60s\n".repeat(500);
     let text = format!("# A\nminutes: 1\n\nA.\n\n```start\nworkload 5 clients 1ms\n{waits}```\n");
-    let flaw = parse(&text).unwrap().opening(0).unwrap_err();
-    assert!(flaw.line > 7, "{flaw}");
-    assert!(flaw.to_string().contains("too long to open"), "{flaw}");
+    let error = parse(&text).unwrap().opening(0).unwrap_err();
+    assert!(error.line > 7, "{error}");
+    assert!(error.to_string().contains("too long to open"), "{error}");
 }
 
 #[test]
@@ -212,9 +212,9 @@ fn whatever_is_in_a_lesson_opens_or_is_refused_with_a_sentence() {
             match parse(&changed.join("\n")) {
                 Ok(lesson) => match lesson.opening(lesson.steps.len() - 1) {
                     Ok(_) => opened += 1,
-                    Err(flaw) => assert!(!flaw.to_string().is_empty()),
+                    Err(error) => assert!(!error.to_string().is_empty()),
                 },
-                Err(flaws) => refused += usize::from(flaws.iter().all(|flaw| flaw.line > 0)),
+                Err(errors) => refused += usize::from(errors.iter().all(|error| error.line > 0)),
             }
         }
     }

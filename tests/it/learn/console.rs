@@ -477,10 +477,10 @@ fn the_box_and_the_console_share_one_syntax_for_clients() {
 #[test]
 fn where_a_word_means_two_things_the_answer_says_which_was_taken() {
     let mut run = cluster();
-    let told: Vec<String> = say(&mut run, "set 1 FOLLOWER").iter().map(|line| format!("{line:?}")).collect();
-    let told = told.concat();
-    assert!(told.contains("This sets the key ‘1’ to ‘FOLLOWER’."), "{told}");
-    assert!(told.contains("To make S1 a follower, type ‘state S1 follower’ in the console."), "{told}");
+    let texts: Vec<String> = say(&mut run, "set 1 FOLLOWER").iter().map(|line| format!("{line:?}")).collect();
+    let text = texts.concat();
+    assert!(text.contains("This sets the key ‘1’ to ‘FOLLOWER’."), "{text}");
+    assert!(text.contains("To make S1 a follower, type ‘state S1 follower’ in the console."), "{text}");
     for plain in ["set 1 2", "put x follower", "x=1"] {
         assert_eq!(say(&mut run, plain).len(), 1, "{plain}");
     }

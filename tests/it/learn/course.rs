@@ -9,8 +9,9 @@ fn prose(name: &str) -> String {
     let text = text("en", name);
     let outside_blocks = text.split("```").step_by(2).flat_map(str::lines);
     let is_setting = |line: &&str| ["show:", "tools:", "source:"].iter().any(|word| line.starts_with(word));
-    let said = outside_blocks.filter(|line| !is_setting(line)).map(|line| line.split(" :: ").next().unwrap());
-    said.collect::<Vec<_>>().join("\n").to_lowercase()
+    let prose =
+        outside_blocks.filter(|line| !is_setting(line)).map(|line| line.split(" :: ").next().unwrap());
+    prose.collect::<Vec<_>>().join("\n").to_lowercase()
 }
 
 #[test]

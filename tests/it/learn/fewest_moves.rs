@@ -54,8 +54,8 @@ impl LabExperimentCase {
 
     /// Finds the fewest moves, and saves the solution if it is not proven minimal.
     fn renew(&self) -> Option<FewestMoves> {
-        if let Some(gestures) = self.searchable.then(|| fewest(&self.lesson)).flatten() {
-            return Some(FewestMoves { gestures, proven: true });
+        if let Some(moves) = self.searchable.then(|| fewest(&self.lesson)).flatten() {
+            return Some(FewestMoves { gestures: moves, proven: true });
         }
         let lines = self.solution();
         let (par, script) = shorten(&self.lesson.task(0).unwrap(), &LessonScript::read(&lines).unwrap())?;
@@ -67,18 +67,18 @@ impl LabExperimentCase {
 
 /// Returns the fewest moves that solve an experiment, if the search finds a solution.
 fn fewest(lesson: &Lesson) -> Option<u32> {
-    let (_, quest) = lesson.solution_search().unwrap();
+    let (_, config) = lesson.solution_search().unwrap();
     // Some experiments begin with long logs.
-    let nodes = || quest.from.servers.iter().map(|server| &server.node);
+    let nodes = || config.from.servers.iter().map(|server| &server.node);
     let (term, last) =
         (nodes().map(|node| node.term().0).max(), nodes().map(|node| node.log().last_index().0).max());
     let bounds = SearchBounds {
-        term_max: quest.bounds.term_max.max(term.unwrap() + 2),
-        log_max: quest.bounds.log_max.max(last.unwrap() + 2),
-        ..quest.bounds
+        term_max: config.bounds.term_max.max(term.unwrap() + 2),
+        log_max: config.bounds.log_max.max(last.unwrap() + 2),
+        ..config.bounds
     };
-    let quest = SearchConfig { bounds, states_max: STATES_MAX, steps_max: 1000, ..quest };
-    search(&quest, |_| true).run.map(|run| run.len() as u32)
+    let config = SearchConfig { bounds, states_max: STATES_MAX, steps_max: 1000, ..config };
+    search(&config, |_| true).run.map(|run| run.len() as u32)
 }
 
 #[test]
@@ -95,12 +95,12 @@ fn every_experiment_can_be_solved_and_has_its_fewest_moves() {
     for one @ LabExperimentCase { name, lesson, .. } in &experiments {
         let played = lesson.task(0).unwrap().play(&LessonScript::read(&one.solution()).unwrap());
         let played = played.unwrap_or_else(|| panic!("{name} is not solved by {:?}", one.solution()));
-        let FewestMoves { gestures, proven } = pars[&format!("{name}.json")].parse().unwrap();
+        let FewestMoves { gestures: moves, proven } = pars[&format!("{name}.json")].parse().unwrap();
         if proven {
-            assert_eq!(fewest(lesson), Some(gestures), "{name}");
-            assert!(gestures <= played, "{name}");
+            assert_eq!(fewest(lesson), Some(moves), "{name}");
+            assert!(moves <= played, "{name}");
         } else {
-            assert_eq!(gestures, played, "{name}");
+            assert_eq!(moves, played, "{name}");
         }
     }
 }

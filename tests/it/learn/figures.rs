@@ -279,8 +279,8 @@ fn two_leaders() -> RunDocument {
 fn from_lesson(path: &Path) -> RunDocument {
     let name = path.file_stem().unwrap().to_str().unwrap();
     let lesson = parse(&std::fs::read_to_string(path).unwrap()).expect(name);
-    let flaws = judge(&lesson);
-    assert!(flaws.is_empty(), "{name}: {}", flaws[0]);
+    let errors = judge(&lesson);
+    assert!(errors.is_empty(), "{name}: {}", errors[0]);
     let (mut run, mut captions) = (lesson.opening(0).unwrap(), Vec::new());
     for (step, letter) in lesson.steps.iter().zip('a'..='z') {
         step.solutions[0].perform(&mut run).unwrap();

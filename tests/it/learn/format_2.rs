@@ -11,9 +11,9 @@ fn file(head: &str, step: &str) -> String {
 }
 
 fn lesson_errors(text: &str) -> String {
-    let flaws =
-        parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown));
-    flaws.iter().map(ToString::to_string).collect()
+    let errors = parse_presented(text)
+        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    errors.iter().map(ToString::to_string).collect()
 }
 
 #[test]
@@ -66,8 +66,8 @@ fn a_mistake_is_named_with_what_to_write() {
         ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offers none of the tools"),
     ];
     for (head, step, wanted) in table {
-        let said = lesson_errors(&file(head, step));
-        assert!(said.contains(wanted), "{head}{step}: {said}");
+        let errors = lesson_errors(&file(head, step));
+        assert!(errors.contains(wanted), "{head}{step}: {errors}");
     }
 }
 

@@ -204,8 +204,8 @@ fn the_right_answer_is_the_one_that_trying_everything_finds() {
         let begin = lesson.opening(0).unwrap();
         let mut run = begin.clone();
         lesson.steps[0].play_predicted_event(&mut run).unwrap();
-        let said = lesson.steps[0].question.as_ref().unwrap().right(&run);
-        assert_eq!(right(&quiz, &begin), Vec::from_iter(said), "{seed}: {}", begin.shorthand());
+        let right_answer = lesson.steps[0].question.as_ref().unwrap().right(&run);
+        assert_eq!(right(&quiz, &begin), Vec::from_iter(right_answer), "{seed}: {}", begin.shorthand());
         asked += 1;
     }
     assert!(seed <= wanted + wanted / 100, "{asked} questions from {seed} seeds");
@@ -261,9 +261,9 @@ fn orders(run: &Run, lines: &[String], done: &mut Vec<usize>, found: &mut HashSe
             continue;
         }
         let new = next.events().iter().filter(|event| event.id.0 >= before);
-        let said: Vec<String> = new.map(|event| line(event, &next)).collect();
+        let new_lines: Vec<String> = new.map(|event| line(event, &next)).collect();
         next.run_until(next.world().now_us());
-        for at in (0..lines.len()).filter(|at| said.contains(&lines[*at])) {
+        for at in (0..lines.len()).filter(|at| new_lines.contains(&lines[*at])) {
             if !done.contains(&at) {
                 done.push(at);
                 orders(&next, lines, done, found);

@@ -66,7 +66,7 @@ pub(super) fn text(language: &str, name: &str) -> String {
 }
 
 fn lesson(language: &str, name: &str) -> Lesson {
-    parse(&text(language, name)).unwrap_or_else(|flaws| panic!("{language}/{name}: {}", flaws[0]))
+    parse(&text(language, name)).unwrap_or_else(|errors| panic!("{language}/{name}: {}", errors[0]))
 }
 
 /// Returns the parts of a lesson that translations must share: commands, conditions and marks.

@@ -45,8 +45,9 @@ Done.
 ";
 
 fn check(text: &str) -> Vec<String> {
-    let flaws = parse_presented(text).map_or_else(|flaws| flaws, |(it, shown)| judge_presented(&it, &shown));
-    flaws.iter().map(|flaw| format!("{}: {}", flaw.line, flaw.sentence())).collect()
+    let errors =
+        parse_presented(text).map_or_else(|errors| errors, |(it, shown)| judge_presented(&it, &shown));
+    errors.iter().map(|error| format!("{}: {}", error.line, error.sentence())).collect()
 }
 
 #[test]
@@ -82,8 +83,8 @@ fn the_checker_measures_and_names_the_line() {
         ("at=10", "kill S1", "21: A step with an experiment cannot have commands"),
         ("```measure", "```text", "16: This needs a “measure” block"),
     ] {
-        let flaws = check(&LESSON.replacen(from, to, 1));
-        assert!(flaws.first().is_some_and(|flaw| flaw.starts_with(expected)), "{to}: {flaws:?}");
+        let errors = check(&LESSON.replacen(from, to, 1));
+        assert!(errors.first().is_some_and(|error| error.starts_with(expected)), "{to}: {errors:?}");
     }
 }
 

@@ -54,7 +54,7 @@ fn other_spellings_make_the_same_lesson() {
         ("\n", "\r"),
     ] {
         let lesson =
-            parse(&LESSON.replace(ours, theirs)).unwrap_or_else(|flaws| panic!("{theirs:?}: {flaws:?}"));
+            parse(&LESSON.replace(ours, theirs)).unwrap_or_else(|errors| panic!("{theirs:?}: {errors:?}"));
         assert_eq!((outline(&lesson), judge(&lesson)), (expected.clone(), Vec::new()), "{theirs:?}");
     }
 }
@@ -87,7 +87,7 @@ fn what_looks_like_a_directive_never_silently_becomes_prose() {
         // The lesson still parses, as in earlier versions.
         let lesson = parse(&LESSON.replace("One last question.", paragraph)).expect(paragraph);
         assert!(
-            judge(&lesson).iter().any(|flaw| flaw.sentence().contains("looks like a directive")),
+            judge(&lesson).iter().any(|error| error.sentence().contains("looks like a directive")),
             "{paragraph}"
         );
     }

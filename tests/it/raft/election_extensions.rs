@@ -26,9 +26,9 @@ fn asker() -> NodeHarness {
 #[test]
 fn d9_6_who_hears_nothing_asks_whether_it_would_be_elected_and_changes_nothing() {
     let mut bench = asker();
-    let told = bench.fire(Timer::Election);
+    let effects = bench.fire(Timer::Election);
     let asks = ["to S2 t2: would you vote 3? 2.2", "to S3 t2: would you vote 3? 2.2"];
-    assert_eq!(told, ["election timer", "heartbeat timer", asks[0], asks[1]]);
+    assert_eq!(effects, ["election timer", "heartbeat timer", asks[0], asks[1]]);
     assert_eq!(bench.state(), "P2 v0 12 c0", "neither term nor vote, and nothing to write");
     assert_eq!(bench.fire(Timer::Election)[2..], asks, "and again, as long as it takes");
     assert_eq!(bench.state(), "P2 v0 12 c0");
@@ -54,9 +54,9 @@ fn d9_6_it_starts_an_election_when_a_majority_would_vote_for_it() {
 fn d9_6_the_election_that_follows_goes_like_any_other() {
     let mut bench = asker();
     bench.fire(Timer::Election);
-    let told = bench.receive(3, 2, would_vote(3, true));
+    let effects = bench.receive(3, 2, would_vote(3, true));
     let asks = ["to S2 t3: vote? 2.2 after write 1", "to S3 t3: vote? 2.2 after write 1"];
-    assert_eq!(sent(&told), asks, "who would have voted for it is asked as well");
+    assert_eq!(sent(&effects), asks, "who would have voted for it is asked as well");
     bench.sync_all();
     bench.receive(2, 3, vote(3, true));
     assert_eq!(bench.state(), "L3 v1 12 c0");
@@ -112,9 +112,9 @@ fn d9_6_a_voter_says_what_it_would_do_and_nothing_changes_in_it() {
         let asked = if kind == "L" { 9 } else { number(asked) };
         let before = bench.node.clone();
         let own = before.term().0;
-        let told = bench.receive(2, asked - 1, pre_vote(asked, index_and_term(end)));
+        let effects = bench.receive(2, asked - 1, pre_vote(asked, index_and_term(end)));
         let answer = if row[2] == "yes" { "vote" } else { "not" };
-        assert_eq!(told, [format!("to S2 t{own}: would {answer} {asked}")], "{row:?}");
+        assert_eq!(effects, [format!("to S2 t{own}: would {answer} {asked}")], "{row:?}");
         assert!(bench.node == before, "{row:?}: no term, no vote, no timer, no disk");
     }
 }
@@ -123,8 +123,8 @@ fn d9_6_a_voter_says_what_it_would_do_and_nothing_changes_in_it() {
 fn d9_6_it_says_yes_to_everyone_who_asks_and_votes_for_one() {
     let mut bench = NodeHarness::with(pre_vote_on(), 5, 2, 0, "12");
     for asker in 2..=5 {
-        let told = bench.receive(asker, 2, pre_vote(3, (2, 2)));
-        assert_eq!(told, [format!("to S{asker} t2: would vote 3")]);
+        let effects = bench.receive(asker, 2, pre_vote(3, (2, 2)));
+        assert_eq!(effects, [format!("to S{asker} t2: would vote 3")]);
     }
     assert!(sent(&bench.receive(3, 3, vote_request(2, 2)))[0].contains("yes 3"));
     assert!(sent(&bench.receive(4, 3, vote_request(2, 2)))[0].contains("no 3"));
@@ -145,9 +145,9 @@ fn d9_6_what_counts_as_hearing_from_a_leader_and_for_how_long() {
         ("another who asks beforehand", 3, 2, pre_vote(3, (2, 2)), false),
     ] {
         let mut bench = asker();
-        let told = bench.receive(from, term, body);
+        let effects = bench.receive(from, term, body);
         assert_eq!(bench.node.hears_leader(), hears, "{what}");
-        assert_eq!(has(&told, "stickiness timer"), hears, "{what}: {told:?}");
+        assert_eq!(has(&effects, "stickiness timer"), hears, "{what}: {effects:?}");
         bench.sync_all();
         let yes =
             |bench: &mut NodeHarness| bench.receive(2, 8, pre_vote(9, (9, 9)))[0].contains("would vote 9");
@@ -171,13 +171,16 @@ fn d9_6_a_yes_changes_no_term_whatever_term_its_sender_has() {
 
 #[test]
 fn d9_6_a_no_bears_the_voters_term_which_is_adopted_if_higher() {
-    let told = NodeHarness::with(pre_vote_on(), 3, 5, 0, "15").receive(2, 2, pre_vote(3, (2, 2)));
-    assert_eq!(told, ["to S2 t5: would not 3"]);
+    let effects = NodeHarness::with(pre_vote_on(), 3, 5, 0, "15").receive(2, 2, pre_vote(3, (2, 2)));
+    assert_eq!(effects, ["to S2 t5: would not 3"]);
     let mut bench = asker();
     bench.fire(Timer::Election);
-    let told = bench.receive(3, 5, would_vote(3, false));
+    let effects = bench.receive(3, 5, would_vote(3, false));
     assert_eq!(bench.state(), "F5 v0 12 c0");
-    assert!(has(&told, "no heartbeat timer") && !has(&told, "election timer"), "its timer runs on: {told:?}");
+    assert!(
+        has(&effects, "no heartbeat timer") && !has(&effects, "election timer"),
+        "its timer runs on: {effects:?}"
+    );
     // Having adopted the higher term, it proposes the next one.
     assert!(has(&bench.fire(Timer::Election), "to S2 t5: would you vote 6? 2.2 after write 1"));
 }
@@ -186,8 +189,8 @@ fn d9_6_a_no_bears_the_voters_term_which_is_adopted_if_higher() {
 fn d9_6_an_answer_bears_no_term_that_is_not_on_the_disk() {
     let mut bench = asker();
     bench.receive(3, 5, vote_request(0, 0));
-    let told = bench.receive(2, 5, pre_vote(6, (2, 2)));
-    assert_eq!(sent(&told), ["to S2 t5: would vote 6 after write 1"]);
+    let effects = bench.receive(2, 5, pre_vote(6, (2, 2)));
+    assert_eq!(sent(&effects), ["to S2 t5: would vote 6 after write 1"]);
 }
 
 #[test]
@@ -199,9 +202,9 @@ fn d9_6_who_asks_and_hears_a_leader_of_its_term_follows_it() {
     ] {
         let mut bench = asker();
         bench.fire(Timer::Election);
-        let told = bench.receive(3, 2, body);
+        let effects = bench.receive(3, 2, body);
         assert_eq!((bench.node.role().name(), bench.node.leader()), (RoleName::Follower, Some(s(3))));
-        assert!(has(&told, "no heartbeat timer"), "{told:?}");
+        assert!(has(&effects, "no heartbeat timer"), "{effects:?}");
         bench.receive(2, 2, would_vote(3, true));
         assert_eq!(bench.node.role().name(), RoleName::Follower, "an answer that comes late");
     }
@@ -233,15 +236,15 @@ fn d9_6_the_question_is_repeated_to_those_who_have_not_answered() {
     bench.fire(Timer::Election);
     bench.receive(2, 2, would_vote(3, true));
     bench.receive(3, 2, would_vote(3, false));
-    let told = bench.fire(Timer::Heartbeat);
-    assert_eq!(sent(&told), ["to S4 t2: would you vote 3? 2.2", "to S5 t2: would you vote 3? 2.2"]);
+    let effects = bench.fire(Timer::Heartbeat);
+    assert_eq!(sent(&effects), ["to S4 t2: would you vote 3? 2.2", "to S5 t2: would you vote 3? 2.2"]);
 }
 
 #[test]
 fn d9_6_a_lone_server_asks_nobody() {
     let mut bench = NodeHarness::with(pre_vote_on(), 1, 2, 0, "12");
-    let told = bench.fire(Timer::Election);
-    assert_eq!((sent(&told).len(), bench.state().as_str()), (0, "C3 v1 12 c0"));
+    let effects = bench.fire(Timer::Election);
+    assert_eq!((sent(&effects).len(), bench.state().as_str()), (0, "C3 v1 12 c0"));
     bench.sync_all();
     assert_eq!(bench.state(), "L3 v1 12 c0");
 }
@@ -250,9 +253,9 @@ fn d9_6_a_lone_server_asks_nobody() {
 fn d9_6_whom_the_leader_asks_to_start_an_election_does_not_ask_beforehand() {
     let mut bench = asker();
     bench.receive(3, 2, append((2, 2), "", 0));
-    let told = bench.receive(3, 2, MessageBody::TimeoutNow);
+    let effects = bench.receive(3, 2, MessageBody::TimeoutNow);
     assert_eq!(bench.state(), "C3 v1 12 c0");
-    assert!(sent(&told)[0].starts_with("to S2 t3: vote? 2.2 by transfer"), "{told:?}");
+    assert!(sent(&effects)[0].starts_with("to S2 t3: vote? 2.2 by transfer"), "{effects:?}");
 }
 
 #[test]
@@ -281,9 +284,9 @@ fn checked(servers: u8) -> NodeHarness {
 #[test]
 fn d6_2_a_leader_that_no_majority_answers_steps_down_and_keeps_its_vote() {
     let mut bench = checked(3);
-    let told = bench.fire(Timer::Quorum);
+    let effects = bench.fire(Timer::Quorum);
     assert_eq!(bench.state(), "F2 v1 1 c0");
-    assert!(has(&told, "no heartbeat timer") && has(&told, "election timer"), "{told:?}");
+    assert!(has(&effects, "no heartbeat timer") && has(&effects, "election timer"), "{effects:?}");
     assert_eq!(bench.propose(), ["ask someone else"]);
 }
 
@@ -299,10 +302,10 @@ fn d6_2_any_answer_of_its_term_counts_and_each_only_until_the_next_check() {
     ] {
         let mut bench = checked(3);
         bench.receive(2, 2, answer);
-        let told = bench.fire(Timer::Quorum);
+        let effects = bench.fire(Timer::Quorum);
         assert_eq!(bench.node.is_leader(), counts, "{what}");
         if counts {
-            assert!(has(&told, "quorum timer"), "{what}: {told:?}");
+            assert!(has(&effects, "quorum timer"), "{what}: {effects:?}");
             bench.fire(Timer::Quorum);
             assert!(!bench.node.is_leader(), "{what}: nobody has answered since");
         }
@@ -367,8 +370,8 @@ fn d4_2_3_who_hears_from_a_leader_ignores_vote_requests_and_their_terms() {
     for term in [2, 3, 99] {
         let mut bench = sticky();
         let before = bench.node.clone();
-        let told = bench.receive(2, term, vote_request(9, 9));
-        assert_eq!(told, [format!("to S2 t2: no {term}")], "no term, no vote, no timer, no disk");
+        let effects = bench.receive(2, term, vote_request(9, 9));
+        assert_eq!(effects, [format!("to S2 t2: no {term}")], "no term, no vote, no timer, no disk");
         assert!(bench.node == before);
     }
 }

@@ -9,13 +9,13 @@ use wavetank::raft::{
 };
 
 /// Whether these effects reset the election timer.
-fn restarts(told: &[String]) -> bool {
-    told.iter().any(|effect| effect == "election timer")
+fn restarts(effects: &[String]) -> bool {
+    effects.iter().any(|effect| effect == "election timer")
 }
 
 /// The messages among these effects.
-fn sent(told: &[String]) -> Vec<&str> {
-    told.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
+fn sent(effects: &[String]) -> Vec<&str> {
+    effects.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
 }
 
 // All servers.
@@ -23,8 +23,8 @@ fn sent(told: &[String]) -> Vec<&str> {
 #[test]
 fn what_is_committed_is_applied_in_order_by_whoever_learns_of_it() {
     let mut follower = NodeHarness::new(3, 1, 0, "11");
-    let told = follower.receive(2, 1, append((2, 1), "11", 3));
-    assert!(told.contains(&"apply to 3".to_string()), "{told:?}");
+    let effects = follower.receive(2, 1, append((2, 1), "11", 3));
+    assert!(effects.contains(&"apply to 3".to_string()), "{effects:?}");
     assert_eq!(follower.node.applied(), Index(3));
     let again = follower.receive(2, 1, append((2, 1), "11", 3));
     assert!(!again.iter().any(|effect| effect.starts_with("apply")), "nothing is applied twice: {again:?}");
@@ -32,8 +32,8 @@ fn what_is_committed_is_applied_in_order_by_whoever_learns_of_it() {
     let mut leader = NodeHarness::leader(3, 2, "11");
     leader.propose();
     leader.sync_all();
-    let told = leader.receive(2, 2, success(2, 2, 1));
-    assert!(told.contains(&"apply to 3".to_string()), "{told:?}");
+    let effects = leader.receive(2, 2, success(2, 2, 1));
+    assert!(effects.contains(&"apply to 3".to_string()), "{effects:?}");
 }
 
 #[test]
@@ -56,10 +56,13 @@ fn a_higher_term_in_any_message_makes_anyone_a_follower_of_that_term_without_a_v
         for (what, body) in &messages {
             let mut bench = bench.clone();
             let log = bench.log();
-            let told = bench.receive(2, 7, body.clone());
+            let effects = bench.receive(2, 7, body.clone());
             assert_eq!(bench.state(), format!("F7 v0 {log} c0"), "{role}, {what}");
-            assert!(told.iter().any(|effect| effect.ends_with(": t7 v0")), "{role}, {what}: {told:?}");
-            assert!(sent(&told).iter().all(|sent| sent.contains("after write")), "{role}, {what}: {told:?}");
+            assert!(effects.iter().any(|effect| effect.ends_with(": t7 v0")), "{role}, {what}: {effects:?}");
+            assert!(
+                sent(&effects).iter().all(|sent| sent.contains("after write")),
+                "{role}, {what}: {effects:?}"
+            );
         }
     }
 }
@@ -80,9 +83,9 @@ fn a_term_that_is_not_higher_changes_nobodys_term_or_vote() {
                 success(term, 0, 9),
                 mismatch(term, 2, 0),
             ] {
-                let told = bench.receive(2, term, body);
-                assert_eq!(bench.state(), before, "{told:?}");
-                assert!(!told.iter().any(|effect| effect.starts_with("write")), "{told:?}");
+                let effects = bench.receive(2, term, body);
+                assert_eq!(bench.state(), before, "{effects:?}");
+                assert!(!effects.iter().any(|effect| effect.starts_with("write")), "{effects:?}");
             }
         }
     }
@@ -155,16 +158,16 @@ fn the_election_timer_restarts_exactly_where_figure_2_says() {
         ("a candidate grants in a higher term", true, hears(candidate(), 6, vote_request(9, 9))),
         ("a candidate steps down", false, candidate().step_described(Input::SteppedDown)),
     ];
-    for (what, expected, told) in table {
-        assert_eq!(restarts(&told), expected, "{what}: {told:?}");
+    for (what, expected, effects) in table {
+        assert_eq!(restarts(&effects), expected, "{what}: {effects:?}");
     }
 }
 
 #[test]
 fn a_leader_has_no_election_timer_and_starts_one_when_it_ceases_to_lead() {
     let mut bench = NodeHarness::candidate(3, 4, "12");
-    let told = bench.receive(2, 4, vote(4, true));
-    assert!(told.contains(&"no election timer".into()) && !restarts(&told), "{told:?}");
+    let effects = bench.receive(2, 4, vote(4, true));
+    assert!(effects.contains(&"no election timer".into()) && !restarts(&effects), "{effects:?}");
     // An election timer that fires late has no effect.
     assert_eq!(bench.clone().fire(Timer::Election), [] as [String; 0]);
     for ends in [
@@ -339,9 +342,9 @@ fn a_vote_is_given_by_term_then_by_vote_then_by_log() {
         let (answer, state) = row[2].split_once(';').unwrap();
         let (index, term) = index_and_term(last);
         let mut bench = NodeHarness::new(3, number(own[0]), number(own[1]) as u8, dash(own[2]));
-        let told = bench.receive(2, number(asked), vote_request(term, index));
+        let effects = bench.receive(2, number(asked), vote_request(term, index));
         let expected = format!("to S2 t{}: {answer} {asked}", bench.node.term());
-        assert!(sent(&told)[0].starts_with(&expected), "{row:?}: {told:?}");
+        assert!(sent(&effects)[0].starts_with(&expected), "{row:?}: {effects:?}");
         assert_eq!(bench.state(), state.trim(), "{row:?}");
     }
 }
@@ -402,15 +405,15 @@ fn append_entries_are_refused_where_term_or_log_do_not_fit_and_taken_over_where_
         let request: Vec<&str> = row[1].split_whitespace().collect();
         let mut bench = NodeHarness::new(3, 4, 0, dash(row[0]));
         let body = append(index_and_term(request[1]), dash(request[2]), 0);
-        let told = bench.receive(2, number(request[0]), body);
+        let effects = bench.receive(2, number(request[0]), body);
         let expected = format!("to S2 t4: {}", row[2]);
-        let sent = sent(&told);
+        let sent = sent(&effects);
         assert_eq!(sent[0].split(" after").next(), Some(expected.as_str()), "{row:?}");
         assert_eq!(bench.log(), row[3], "{row:?}");
         // If the log changed, the reply waits for the write. Otherwise it is sent at once.
         let changed = row[0] != row[3];
-        assert_eq!(told.iter().any(|effect| effect.starts_with("write")), changed, "{row:?}: {told:?}");
-        assert_eq!(sent[0].contains("after write 1"), changed, "{row:?}: {told:?}");
+        assert_eq!(effects.iter().any(|effect| effect.starts_with("write")), changed, "{row:?}: {effects:?}");
+        assert_eq!(sent[0].contains("after write 1"), changed, "{row:?}: {effects:?}");
         bench.sync_all();
         assert_eq!(bench.disk_log(), row[3], "{row:?}");
     }
@@ -485,9 +488,9 @@ fn an_entry_that_was_replaced_and_came_back_counts_only_when_its_last_write_has_
     for (disk, waits) in [("11", true), ("12", true), ("12", true), ("11", false)] {
         bench.sync();
         assert_eq!(bench.disk_log(), disk);
-        let told = bench.receive(2, 3, heartbeat());
+        let effects = bench.receive(2, 3, heartbeat());
         let expected = if waits { " after write 4" } else { "" };
-        assert_eq!(sent(&told), [format!("to S2 t3: stored 2+0 3{expected}")], "the disk has {disk}");
+        assert_eq!(sent(&effects), [format!("to S2 t3: stored 2+0 3{expected}")], "the disk has {disk}");
     }
 }
 
@@ -516,11 +519,11 @@ fn a_follower_names_where_the_logs_part_when_hints_are_on() {
     ";
     for row in rows(table) {
         let mut bench = NodeHarness::with(hints, 3, 9, 0, dash(row[0]));
-        let told = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
-        assert!(sent(&told)[0].ends_with(row[2]), "{row:?}: {told:?}");
+        let effects = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
+        assert!(sent(&effects)[0].ends_with(row[2]), "{row:?}: {effects:?}");
         let mut bench = NodeHarness::new(3, 9, 0, dash(row[0]));
-        let told = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
-        assert!(!sent(&told)[0].contains("look"), "hints are off: {told:?}");
+        let effects = bench.receive(2, 9, append(index_and_term(row[1]), "", 0));
+        assert!(!sent(&effects)[0].contains("look"), "hints are off: {effects:?}");
     }
 }
 
@@ -545,23 +548,26 @@ fn a_leader_may_begin_its_term_with_an_entry_that_does_nothing() {
     let mut bench = NodeHarness::with(Options { noop: true, ..options() }, 3, 3, 0, "12");
     bench.fire(Timer::Election);
     bench.sync_all();
-    let told = bench.receive(2, 4, vote(4, true));
-    assert_eq!(sent(&told), ["to S2 t4: append 2.2 4 c0", "to S3 t4: append 2.2 4 c0"]);
+    let effects = bench.receive(2, 4, vote(4, true));
+    assert_eq!(sent(&effects), ["to S2 t4: append 2.2 4 c0", "to S3 t4: append 2.2 4 c0"]);
     assert_eq!(bench.log(), "124");
 }
 
 #[test]
 fn a_command_is_appended_first_and_not_acknowledged_before_it_is_applied() {
     let mut bench = NodeHarness::leader(3, 4, "12");
-    let told = bench.propose();
-    assert_eq!(told[0], "accepted 3 t4");
-    assert_eq!(sent(&told), ["to S2 t4: append 2.2 4 c0", "to S3 t4: append 2.2 4 c0"]);
-    assert_eq!(told[3], "write 2: log 3:4", "followers can have it before the leader's own disk (D10.2.1)");
+    let effects = bench.propose();
+    assert_eq!(effects[0], "accepted 3 t4");
+    assert_eq!(sent(&effects), ["to S2 t4: append 2.2 4 c0", "to S3 t4: append 2.2 4 c0"]);
+    assert_eq!(
+        effects[3], "write 2: log 3:4",
+        "followers can have it before the leader's own disk (D10.2.1)"
+    );
     bench.sync_all();
     assert_eq!(bench.state(), "L4 v1 124 c0");
-    let told = bench.receive(3, 4, success(4, 2, 1));
+    let effects = bench.receive(3, 4, success(4, 2, 1));
     assert_eq!(bench.state(), "L4 v1 124 c3");
-    assert!(told.contains(&"apply to 3".into()), "{told:?}");
+    assert!(effects.contains(&"apply to 3".into()), "{effects:?}");
 }
 
 #[test]
@@ -583,10 +589,10 @@ fn a_leader_sends_everything_from_next_index_on_as_far_as_one_message_goes() {
     bench.receive(2, 4, mismatch(4, 4, 0));
     assert_eq!(bench.progress(2), (4, 0));
     bench.receive(2, 4, mismatch(4, 3, 1));
-    let told = bench.receive(2, 4, mismatch(4, 2, 2));
-    assert_eq!(sent(&told), ["to S2 t4: append 1.1 12 c0"]);
-    let told = bench.receive(2, 4, success(4, 1, 2));
-    assert_eq!(sent(&told), ["to S2 t4: append 3.2 3 c0"], "the rest follows at once");
+    let effects = bench.receive(2, 4, mismatch(4, 2, 2));
+    assert_eq!(sent(&effects), ["to S2 t4: append 1.1 12 c0"]);
+    let effects = bench.receive(2, 4, success(4, 1, 2));
+    assert_eq!(sent(&effects), ["to S2 t4: append 3.2 3 c0"], "the rest follows at once");
     assert_eq!(sent(&bench.receive(2, 4, success(4, 3, 1))), [] as [&str; 0]);
 }
 
@@ -617,8 +623,8 @@ fn a_success_raises_next_and_match_to_what_that_request_carried_and_never_lowers
 #[test]
 fn a_refusal_backs_off_by_one_and_only_the_answer_to_the_last_attempt_counts() {
     let mut bench = NodeHarness::leader(3, 4, "1123");
-    let told = bench.receive(2, 4, mismatch(4, 4, 0));
-    assert_eq!(sent(&told), ["to S2 t4: append 3.2 3 c0"]);
+    let effects = bench.receive(2, 4, mismatch(4, 4, 0));
+    assert_eq!(sent(&effects), ["to S2 t4: append 3.2 3 c0"]);
     assert_eq!(bench.progress(2), (4, 0));
     assert_eq!(bench.receive(2, 4, mismatch(4, 4, 0)), [] as [String; 0], "that was acted upon");
     for prev in [3, 2, 1] {
@@ -691,8 +697,8 @@ fn a_leader_counts_itself_only_for_what_is_on_its_disk() {
     let mut alone = NodeHarness::leader(1, 1, "");
     alone.propose();
     assert_eq!(alone.state(), "L1 v1 1 c0");
-    let told = alone.sync();
-    assert_eq!(told, ["apply to 1"]);
+    let effects = alone.sync();
+    assert_eq!(effects, ["apply to 1"]);
 
     let mut bench = NodeHarness::leader(3, 1, "");
     bench.propose();
@@ -721,8 +727,8 @@ fn a_leader_commits_by_counting_only_entries_of_its_own_term() {
 #[test]
 fn a_leader_never_changes_what_is_in_its_log() {
     let mut bench = NodeHarness::leader(3, 4, "123");
-    let told = bench.receive(2, 4, append((1, 1), "4", 3));
-    assert_eq!((told, bench.state().as_str()), (vec![], "L4 v1 123 c0"));
+    let effects = bench.receive(2, 4, append((1, 1), "4", 3));
+    assert_eq!((effects, bench.state().as_str()), (vec![], "L4 v1 123 c0"));
 }
 
 // Replies.
@@ -732,8 +738,8 @@ fn a_reply_bears_the_senders_term_and_echoes_the_requests() {
     let mut bench = NodeHarness::new(3, 4, 0, "12");
     assert_eq!(sent(&bench.receive(2, 3, vote_request(9, 9))), ["to S2 t4: no 3"]);
     assert_eq!(sent(&bench.receive(2, 2, append((0, 0), "", 0))), ["to S2 t4: stale 2"]);
-    let told = bench.receive(2, 6, vote_request(9, 9));
-    assert_eq!(sent(&told), ["to S2 t6: yes 6 after write 1"]);
+    let effects = bench.receive(2, 6, vote_request(9, 9));
+    assert_eq!(sent(&effects), ["to S2 t6: yes 6 after write 1"]);
 }
 
 #[test]
@@ -760,8 +766,8 @@ fn a_reply_to_a_request_of_an_older_term_is_dropped() {
 fn whoever_asks_is_answered_and_only_voters_are_counted() {
     // S7 is not a member of this three-server cluster.
     let mut bench = NodeHarness::new(3, 4, 0, "12");
-    let told = bench.receive(7, 4, vote_request(2, 2));
-    assert_eq!(sent(&told), ["to S7 t4: yes 4 after write 1"]);
+    let effects = bench.receive(7, 4, vote_request(2, 2));
+    assert_eq!(sent(&effects), ["to S7 t4: yes 4 after write 1"]);
     let mut bench = NodeHarness::candidate(3, 4, "12");
     for stranger in [5, 6, 7, 8] {
         bench.receive(stranger, 4, vote(4, true));

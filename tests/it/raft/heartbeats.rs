@@ -28,13 +28,13 @@ fn progress(run: &Run, follower: u8) -> (u64, u64) {
 
 /// Returns prevLogIndex, the number of entries and leaderCommit of each request in flight.
 fn requests(run: &Run, from: u8, to: u8) -> Vec<(u64, usize, u64)> {
-    let said = |body: &MessageBody| match body {
+    let describe = |body: &MessageBody| match body {
         MessageBody::AppendEntries { prev_index, entries, leader_commit, .. } => {
             (prev_index.0, entries.len(), leader_commit.0)
         }
         other => panic!("{other:?}"),
     };
-    in_flight_between(run, from, to).iter().map(|(_, message)| said(&message.body)).collect()
+    in_flight_between(run, from, to).iter().map(|(_, message)| describe(&message.body)).collect()
 }
 
 #[test]

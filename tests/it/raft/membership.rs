@@ -48,15 +48,15 @@ fn settled(voters: &str) -> NodeHarness {
 
 /// Delivers a follower's acknowledgement up to index `upto`, completes all writes, and returns the effects.
 fn stored(bench: &mut NodeHarness, from: u8, upto: u64) -> Vec<String> {
-    let mut told = bench.sync_all();
-    told.extend(bench.receive(from, 2, success(2, 0, upto)));
-    told.extend(bench.sync_all());
-    told
+    let mut effects = bench.sync_all();
+    effects.extend(bench.receive(from, 2, success(2, 0, upto)));
+    effects.extend(bench.sync_all());
+    effects
 }
 
 /// Lists the receivers of the messages among these effects.
-fn receivers(told: &[String]) -> String {
-    sent(told).iter().filter_map(|message| message.chars().nth(4)).collect()
+fn receivers(effects: &[String]) -> String {
+    sent(effects).iter().filter_map(|message| message.chars().nth(4)).collect()
 }
 
 // A configuration takes effect when it is appended.
@@ -64,9 +64,9 @@ fn receivers(told: &[String]) -> String {
 #[test]
 fn a_leader_goes_by_a_new_configuration_as_soon_as_it_has_appended_it() {
     let mut bench = settled("123");
-    let told = bench.change(ConfigChange::Add(s(4)));
-    assert!(has(&told, "accepted 2 t2"), "{told:?}");
-    assert_eq!((receivers(&told).as_str(), *bench.node.configuration()), ("234", of("1234")));
+    let effects = bench.change(ConfigChange::Add(s(4)));
+    assert!(has(&effects, "accepted 2 t2"), "{effects:?}");
+    assert_eq!((receivers(&effects).as_str(), *bench.node.configuration()), ("234", of("1234")));
     assert_eq!(bench.node.commit(), Index(1), "it is not committed");
     bench.sync_all();
     assert_eq!(receivers(&bench.propose()), "234");
@@ -77,8 +77,8 @@ fn a_follower_goes_by_it_as_soon_as_it_has_appended_it() {
     let mut bench = NodeHarness::new(3, 2, 0, "2");
     bench.receive(2, 2, append_configuration((1, 2), 2, of("12345")));
     assert_eq!((*bench.node.configuration(), bench.node.commit()), (of("12345"), Index(0)));
-    let told = bench.fire(Timer::Election);
-    assert_eq!(receivers(&told), "2345", "it asks all of them for their votes");
+    let effects = bench.fire(Timer::Election);
+    assert_eq!(receivers(&effects), "2345", "it asks all of them for their votes");
     bench.sync_all();
     bench.receive(2, 3, vote(3, true));
     assert_eq!(bench.node.role().name(), RoleName::Candidate, "and takes three votes, not two");
@@ -139,8 +139,8 @@ fn one_change_at_a_time() {
         ConfigChange::Learner(s(2)),
         to_joint("45", false),
     ] {
-        let told = bench.change(change);
-        assert_eq!(told, ["refused: the configuration change at index 2 is not committed yet"]);
+        let effects = bench.change(change);
+        assert_eq!(effects, ["refused: the configuration change at index 2 is not committed yet"]);
     }
     stored(&mut bench, 2, 2);
     stored(&mut bench, 4, 2);
@@ -208,9 +208,9 @@ fn a_removal_commits_at_once_what_the_rest_has_stored() {
     bench.propose();
     stored(&mut bench, 2, 2);
     assert_eq!(bench.node.commit(), Index(1), "two of four");
-    let told = bench.change(ConfigChange::Remove(s(4)));
-    assert!(has(&told, "apply to 2"), "two of three: {told:?}");
-    assert_eq!(receivers(&told), "23");
+    let effects = bench.change(ConfigChange::Remove(s(4)));
+    assert!(has(&effects, "apply to 2"), "two of three: {effects:?}");
+    assert_eq!(receivers(&effects), "23");
 }
 
 #[test]
@@ -233,8 +233,8 @@ fn a_leader_that_removes_itself_leads_without_counting_itself_until_that_is_comm
     stored(&mut bench, 2, 3);
     assert_eq!(bench.node.commit(), Index(1), "its own copy and one of two are no majority of two");
     assert!(bench.node.is_leader());
-    let told = stored(&mut bench, 3, 2);
-    assert!(has(&told, "apply to 2") && has(&told, "no heartbeat timer"), "{told:?}");
+    let effects = stored(&mut bench, 3, 2);
+    assert!(has(&effects, "apply to 2") && has(&effects, "no heartbeat timer"), "{effects:?}");
     assert_eq!(bench.state(), "F2 v1 222 c2");
     bench.fire(Timer::Election);
     assert_eq!(bench.state(), "F2 v1 222 c2", "it does not stand any more");
@@ -271,10 +271,10 @@ fn who_is_being_removed_starts_an_election_until_it_knows_that_this_is_committed
 fn requests_are_answered_without_a_look_at_ones_own_configuration() {
     for configuration in [of("23"), with_learners("23", "1"), Configuration::NOBODY] {
         let mut bench = NodeHarness::of(options(), configuration, 2, "2");
-        let told = bench.receive(2, 3, vote_request(2, 1));
-        assert!(sent(&told)[0].starts_with("to S2 t3: yes 3"), "{configuration}: {told:?}");
-        let told = bench.receive(9, 4, append((1, 2), "4", 0));
-        assert!(sent(&told)[0].starts_with("to S9 t4: stored 1+1"), "{configuration}: {told:?}");
+        let effects = bench.receive(2, 3, vote_request(2, 1));
+        assert!(sent(&effects)[0].starts_with("to S2 t3: yes 3"), "{configuration}: {effects:?}");
+        let effects = bench.receive(9, 4, append((1, 2), "4", 0));
+        assert!(sent(&effects)[0].starts_with("to S9 t4: stored 1+1"), "{configuration}: {effects:?}");
         assert_eq!(bench.log(), "24");
     }
 }
@@ -314,13 +314,16 @@ fn learners_and_servers_that_know_of_no_cluster_do_not_start_an_election() {
 #[test]
 fn a_joint_configuration_takes_both_majorities_and_is_left_when_it_is_committed() {
     let mut bench = settled("123");
-    let told = bench.change(to_joint("145", false));
-    assert_eq!((receivers(&told).as_str(), *bench.node.configuration()), ("2345", joint("145", "123", true)));
+    let effects = bench.change(to_joint("145", false));
+    assert_eq!(
+        (receivers(&effects).as_str(), *bench.node.configuration()),
+        ("2345", joint("145", "123", true))
+    );
     stored(&mut bench, 2, 2);
     stored(&mut bench, 3, 2);
     assert_eq!(bench.node.commit(), Index(1), "all of the old, one of the new");
-    let told = stored(&mut bench, 4, 2);
-    assert!(has(&told, "apply to 2") && has(&told, "accepted 3 t2"), "{told:?}");
+    let effects = stored(&mut bench, 4, 2);
+    assert!(has(&effects, "apply to 2") && has(&effects, "accepted 3 t2"), "{effects:?}");
     assert_eq!(*bench.node.configuration(), of("145"), "C_new is in force at once");
     stored(&mut bench, 2, 3);
     stored(&mut bench, 3, 3);
@@ -351,8 +354,8 @@ fn a_joint_configuration_that_is_left_by_hand_stays_until_then() {
     stored(&mut bench, 4, 2);
     assert_eq!((bench.node.commit(), *bench.node.configuration()), (Index(2), joint("145", "123", false)));
     for change in [ConfigChange::Add(s(6)), ConfigChange::Remove(s(2)), to_joint("12", false)] {
-        let told = bench.change(change);
-        assert_eq!(told, ["refused: the cluster is in a joint configuration; leave it first"]);
+        let effects = bench.change(change);
+        assert_eq!(effects, ["refused: the cluster is in a joint configuration; leave it first"]);
     }
     // Commands are still replicated as usual.
     bench.propose();
@@ -440,8 +443,8 @@ fn a_voter_that_becomes_a_learner_counts_among_the_old_ones_until_the_change_is_
 
 fn catching_up(rounds: u32) -> NodeHarness {
     let mut bench = settled_with(Options { catch_up_rounds: rounds, ..noop() }, of("123"));
-    let told = bench.change(ConfigChange::Add(s(4)));
-    assert!(has(&told, "catch-up timer") && has(&told, "accepted 2 t2"), "{told:?}");
+    let effects = bench.change(ConfigChange::Add(s(4)));
+    assert!(has(&effects, "catch-up timer") && has(&effects, "accepted 2 t2"), "{effects:?}");
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
     stored(&mut bench, 2, 2);
     assert_eq!(bench.node.commit(), Index(2));
@@ -455,8 +458,8 @@ fn a_new_server_that_catches_up_in_time_becomes_a_voter() {
         bench.change(ConfigChange::Add(s(5))),
         ["refused: S4 is still catching up and not yet a voter"]
     );
-    let told = bench.receive(4, 2, success(2, 0, 2));
-    assert!(has(&told, "accepted 3 t2") && has(&told, "no catch-up timer"), "{told:?}");
+    let effects = bench.receive(4, 2, success(2, 0, 2));
+    assert!(has(&effects, "accepted 3 t2") && has(&effects, "no catch-up timer"), "{effects:?}");
     assert_eq!(*bench.node.configuration(), of("1234"));
 }
 
@@ -479,8 +482,8 @@ fn a_round_that_takes_longer_than_an_election_timeout_is_followed_by_another() {
     bench.fire(Timer::CatchUp);
     bench.propose();
     bench.sync_all();
-    let told = bench.receive(4, 2, success(2, 0, 2));
-    assert!(has(&told, "catch-up timer"), "the second round goes up to what there is now: {told:?}");
+    let effects = bench.receive(4, 2, success(2, 0, 2));
+    assert!(has(&effects, "catch-up timer"), "the second round goes up to what there is now: {effects:?}");
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
     bench.receive(4, 2, success(2, 2, 1));
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"), "3 of 4");
@@ -512,8 +515,8 @@ fn a_learner_that_has_all_is_promoted_at_once_when_it_is_to_vote() {
 #[test]
 fn a_new_leader_leaves_the_newcomer_a_learner() {
     let mut bench = catching_up(10);
-    let told = bench.receive(2, 3, append((2, 2), "", 2));
-    assert!(has(&told, "no catch-up timer"), "{told:?}");
+    let effects = bench.receive(2, 3, append((2, 2), "", 2));
+    assert!(has(&effects, "no catch-up timer"), "{effects:?}");
     bench.receive(4, 2, success(2, 0, 2));
     assert_eq!(*bench.node.configuration(), with_learners("123", "4"));
 }

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use wavetank::raft::{AppendOutcome, Backtracking, Index, Input, Options, RoleName, Timer};
 use wavetank::sim::Setup;
 
-fn messages(told: &[String]) -> Vec<&str> {
-    told.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
+fn messages(effects: &[String]) -> Vec<&str> {
+    effects.iter().map(String::as_str).filter(|effect| effect.starts_with("to S")).collect()
 }
 
 // §5.1
@@ -50,9 +50,9 @@ fn s5_2_servers_start_as_followers() {
 fn s5_2_a_leader_sends_heartbeats_to_all_followers_periodically() {
     let mut bench = NodeHarness::leader(3, 1, "");
     for _ in 0..3 {
-        let told = bench.fire(Timer::Heartbeat);
-        assert_eq!(messages(&told), ["to S2 t1: append 0.0 - c0", "to S3 t1: append 0.0 - c0"]);
-        assert!(told.contains(&"heartbeat timer".into()));
+        let effects = bench.fire(Timer::Heartbeat);
+        assert_eq!(messages(&effects), ["to S2 t1: append 0.0 - c0", "to S3 t1: append 0.0 - c0"]);
+        assert!(effects.contains(&"heartbeat timer".into()));
     }
 }
 
@@ -60,10 +60,10 @@ fn s5_2_a_leader_sends_heartbeats_to_all_followers_periodically() {
 fn s5_2_who_hears_nothing_becomes_a_candidate_in_the_next_term() {
     for mut bench in [NodeHarness::new(3, 1, 0, ""), NodeHarness::candidate(3, 1, "")] {
         bench.sync_all();
-        let told = bench.fire(Timer::Election);
+        let effects = bench.fire(Timer::Election);
         assert_eq!(bench.state(), "C2 v1 - c0");
         let asks: Vec<&str> =
-            messages(&told).iter().map(|told| told.split(" after").next().unwrap()).collect();
+            messages(&effects).iter().map(|effect| effect.split(" after").next().unwrap()).collect();
         assert_eq!(asks, ["to S2 t2: vote? 0.0", "to S3 t2: vote? 0.0"]);
     }
 }
@@ -106,8 +106,8 @@ fn s5_2_a_server_votes_for_one_candidate_a_term_first_come_first_served() {
     // votedFor | candidate | vote granted?
     for row in rows("0|2|yes\n0|3|yes\n2|2|yes\n3|3|yes\n2|3|no\n3|2|no") {
         let mut bench = NodeHarness::new(3, 1, number(row[0]) as u8, "");
-        let told = bench.receive(number(row[1]) as u8, 1, vote_request(0, 0));
-        assert!(messages(&told)[0].contains(row[2]), "{row:?}: {told:?}");
+        let effects = bench.receive(number(row[1]) as u8, 1, vote_request(0, 0));
+        assert!(messages(&effects)[0].contains(row[2]), "{row:?}: {effects:?}");
     }
 }
 
@@ -152,8 +152,8 @@ fn s5_2_election_timeouts_spread_over_their_whole_range_and_seldom_coincide() {
 #[test]
 fn s5_3_a_leader_appends_and_sends_what_it_is_asked() {
     let mut bench = NodeHarness::leader(3, 1, "");
-    let told = bench.propose();
-    assert_eq!(messages(&told), ["to S2 t1: append 0.0 1 c0", "to S3 t1: append 0.0 1 c0"]);
+    let effects = bench.propose();
+    assert_eq!(messages(&effects), ["to S2 t1: append 0.0 1 c0", "to S3 t1: append 0.0 1 c0"]);
     assert_eq!(bench.state(), "L1 v1 1 c0");
 }
 
@@ -162,10 +162,10 @@ fn s5_3_a_leader_commits_applies_and_announces_it_with_its_next_message() {
     let mut bench = NodeHarness::leader(3, 1, "");
     bench.propose();
     bench.sync_all();
-    let told = bench.receive(2, 1, success(1, 0, 1));
-    assert!(told.contains(&"apply to 1".into()));
-    let told = bench.fire(Timer::Heartbeat);
-    assert_eq!(messages(&told), ["to S2 t1: append 1.1 - c1", "to S3 t1: append 0.0 1 c1"]);
+    let effects = bench.receive(2, 1, success(1, 0, 1));
+    assert!(effects.contains(&"apply to 1".into()));
+    let effects = bench.fire(Timer::Heartbeat);
+    assert_eq!(messages(&effects), ["to S2 t1: append 1.1 - c1", "to S3 t1: append 0.0 1 c1"]);
 }
 
 #[test]
@@ -201,9 +201,9 @@ fn s5_3_what_earlier_leaders_left_is_committed_with_the_leaders_own_entry() {
         let mut bench = NodeHarness::leader(3, 3, log);
         bench.propose();
         bench.sync_all();
-        let told = bench.receive(2, 3, success(3, log.len() as u64, 1));
+        let effects = bench.receive(2, 3, success(3, log.len() as u64, 1));
         assert_eq!(bench.node.commit().0, log.len() as u64 + 1);
-        assert!(told.contains(&format!("apply to {}", log.len() + 1)));
+        assert!(effects.contains(&format!("apply to {}", log.len() + 1)));
     }
 }
 
@@ -211,8 +211,8 @@ fn s5_3_what_earlier_leaders_left_is_committed_with_the_leaders_own_entry() {
 fn s5_3_a_follower_applies_what_the_leader_says_is_committed() {
     for (new, commit) in [("1", 1), ("11", 2), ("11", 1), ("111", 3)] {
         let mut bench = NodeHarness::new(3, 1, 0, "");
-        let told = bench.receive(2, 1, append((0, 0), new, commit));
-        assert!(told.contains(&format!("apply to {commit}")), "{told:?}");
+        let effects = bench.receive(2, 1, append((0, 0), new, commit));
+        assert!(effects.contains(&format!("apply to {commit}")), "{effects:?}");
     }
 }
 
@@ -223,8 +223,8 @@ fn s5_3_a_follower_refuses_entries_whose_predecessor_it_does_not_have() {
         rows("0.0|stored\n1.1|stored\n2.2|stored\n2.1|mismatch\n1.2|mismatch\n3.3|mismatch\n3.2|mismatch")
     {
         let mut bench = NodeHarness::new(3, 2, 0, "12");
-        let told = bench.receive(2, 2, append(index_and_term(row[0]), "", 0));
-        assert!(messages(&told)[0].contains(row[1]), "{row:?}: {told:?}");
+        let effects = bench.receive(2, 2, append(index_and_term(row[0]), "", 0));
+        assert!(messages(&effects)[0].contains(row[1]), "{row:?}: {effects:?}");
     }
 }
 
@@ -286,9 +286,9 @@ fn s5_3_where_each_follower_of_figure_7_begins_to_refuse_and_to_agree() {
         for prev in 1..=10_u64 {
             let mut bench = NodeHarness::new(7, 7, 0, own);
             let term = u64::from(LEADER.as_bytes()[prev as usize - 1] - b'0');
-            let told = bench.receive(2, 8, append((prev, term), "", 0));
-            let agrees = messages(&told)[0].contains("stored");
-            assert_eq!(agrees, prev <= number(row[1]), "({}) at {prev}: {told:?}", row[0]);
+            let effects = bench.receive(2, 8, append((prev, term), "", 0));
+            let agrees = messages(&effects)[0].contains("stored");
+            assert_eq!(agrees, prev <= number(row[1]), "({}) at {prev}: {effects:?}", row[0]);
         }
     }
 }
@@ -338,9 +338,9 @@ fn s5_3_an_append_to_a_log_of_three() {
 fn s5_4_1_a_candidate_reports_where_its_log_ends() {
     for (log, expected) in [("1", "vote? 1.1"), ("12", "vote? 2.2"), ("", "vote? 0.0")] {
         let mut bench = NodeHarness::new(3, 2, 0, log);
-        let told = bench.fire(Timer::Election);
-        assert!(messages(&told).iter().all(|told| told.contains(expected)), "{told:?}");
-        assert_eq!(messages(&told).len(), 2);
+        let effects = bench.fire(Timer::Election);
+        assert!(messages(&effects).iter().all(|effect| effect.contains(expected)), "{effects:?}");
+        assert_eq!(messages(&effects).len(), 2);
     }
 }
 
@@ -374,8 +374,11 @@ fn s5_4_1_a_voter_refuses_whose_log_is_less_up_to_date() {
     for row in rows(table) {
         let (index, term) = index_and_term(row[1]);
         let mut bench = NodeHarness::new(3, 3, 0, row[0]);
-        let told = bench.receive(2, 4, vote_request(term, index));
-        assert!(messages(&told)[0].starts_with(&format!("to S2 t4: {} 4", row[2])), "{row:?}: {told:?}");
+        let effects = bench.receive(2, 4, vote_request(term, index));
+        assert!(
+            messages(&effects)[0].starts_with(&format!("to S2 t4: {} 4", row[2])),
+            "{row:?}: {effects:?}"
+        );
     }
 }
 
@@ -387,8 +390,8 @@ fn s5_4_1_who_of_figure_7_votes_for_whom() {
         let end = |log: &str| (u64::from(log.as_bytes()[log.len() - 1] - b'0'), log.len() as u64);
         for (voter, candidate, answer) in [(own, LEADER, row[1]), (LEADER, own, row[2])] {
             let (term, index) = end(candidate);
-            let told = NodeHarness::new(7, 7, 0, voter).receive(2, 8, vote_request(term, index));
-            assert!(messages(&told)[0].contains(answer), "({}): {told:?}", row[0]);
+            let effects = NodeHarness::new(7, 7, 0, voter).receive(2, 8, vote_request(term, index));
+            assert!(messages(&effects)[0].contains(answer), "({}): {effects:?}", row[0]);
         }
     }
 }

@@ -30,9 +30,9 @@ fn mode(bench: &NodeHarness, peer: u8) -> ReplicationMode {
     bench.node.progress(s(peer)).expect("it leads").mode
 }
 
-fn to(told: &[String], peer: u8) -> Vec<String> {
+fn to(effects: &[String], peer: u8) -> Vec<String> {
     let start = format!("to S{peer} t2: ");
-    told.iter().filter_map(|effect| effect.strip_prefix(&start)).map(str::to_string).collect()
+    effects.iter().filter_map(|effect| effect.strip_prefix(&start)).map(str::to_string).collect()
 }
 
 /// Proposes `count` commands in one step.
@@ -58,8 +58,8 @@ fn no_more_is_under_way_than_the_window_takes_and_room_comes_with_acknowledgemen
     assert_eq!(to(&bench.propose(), 2), [""; 0], "the window is full");
     assert_eq!(to(&bench.fire(Timer::Heartbeat), 2), ["append 5.2 - c0"], "a heartbeat carries nothing then");
     assert_eq!(to(&bench.receive(2, 2, success(2, 1, 1)), 2), ["append 5.2 2 c0"], "one in, one out");
-    let told = bench.receive(2, 2, success(2, 2, 4));
-    assert_eq!(to(&told, 2), ["append 6.2 22 c0"], "what has waited goes together");
+    let effects = bench.receive(2, 2, success(2, 2, 4));
+    assert_eq!(to(&effects, 2), ["append 6.2 22 c0"], "what has waited goes together");
     assert_eq!(bench.progress(2), (9, 6));
 }
 
@@ -120,9 +120,9 @@ fn while_the_place_is_looked_for_there_is_one_message_at_a_time() {
     );
     assert_eq!(to(&bench.receive(3, 2, mismatch(2, 1, 3)), 3), ["append 0.0 1222 c0"]);
     bench.propose();
-    let told = bench.receive(3, 2, success(2, 0, 4));
+    let effects = bench.receive(3, 2, success(2, 0, 4));
     assert_eq!(
-        (to(&told, 3), mode(&bench, 3)),
+        (to(&effects, 3), mode(&bench, 3)),
         (vec!["append 4.2 2 c0".to_string()], ReplicationMode::Replicate)
     );
 }
@@ -131,8 +131,8 @@ fn while_the_place_is_looked_for_there_is_one_message_at_a_time() {
 fn also_while_the_place_is_looked_for_no_more_than_the_window_is_under_way() {
     let options = Options { backtracking: Backtracking::ConflictHints, ..piped(4, 64) };
     let mut bench = NodeHarness::leader_with(options, 3, 2, "1111111111");
-    let told = bench.receive(2, 2, ends_before(10, 1));
-    assert_eq!(to(&told, 2), ["append 0.0 1111 c0"]);
+    let effects = bench.receive(2, 2, ends_before(10, 1));
+    assert_eq!(to(&effects, 2), ["append 0.0 1111 c0"]);
     assert_eq!(bench.progress(2), (1, 0));
 }
 
@@ -175,8 +175,8 @@ fn messages_that_overtake_each_other_are_taken_for_lost_and_nothing_goes_wrong()
     bench.receive(2, 2, mismatch(2, 2, 1));
     bench.receive(2, 2, success(2, 1, 1));
     bench.receive(2, 2, mismatch(2, 3, 1));
-    let told = bench.receive(2, 2, success(2, 1, 1));
-    assert!(to(&told, 2).len() <= 2, "{told:?}");
+    let effects = bench.receive(2, 2, success(2, 1, 1));
+    assert!(to(&effects, 2).len() <= 2, "{effects:?}");
     bench.receive(2, 2, success(2, 2, 1));
     bench.receive(2, 2, success(2, 3, 1));
     assert_eq!(bench.progress(2), (5, 4));
@@ -200,8 +200,8 @@ fn without_a_window_what_is_missing_is_sent_again_and_again() {
 #[test]
 fn a_leader_sends_while_it_writes_and_counts_itself_only_when_it_has_written() {
     let mut bench = streaming(options());
-    let told = bench.propose();
-    assert_eq!(to(&told, 2), ["append 1.1 2 c0"], "it waits for no write");
+    let effects = bench.propose();
+    assert_eq!(to(&effects, 2), ["append 1.1 2 c0"], "it waits for no write");
     bench.receive(2, 2, success(2, 1, 1));
     assert_eq!(bench.node.commit(), Index(0), "only S2 has it on disk");
     assert!(has(&bench.sync(), "apply to 2"));
@@ -275,8 +275,8 @@ fn a_torn_write_leaves_whole_entries_and_a_piece_that_the_checksum_finds() {
     assert_eq!((bench.log().as_str(), bench.disk_log().as_str()), ("1222", "1222"), "two of the four");
     assert!(bench.disk.torn.is_none());
     // The torn entries were never acknowledged, so the leader sends them again.
-    let told = bench.receive(2, 2, append((2, 2), "2222", 2));
-    assert_eq!(sent(&told), ["to S2 t2: stored 2+4 2 after write 1"]);
+    let effects = bench.receive(2, 2, append((2, 2), "2222", 2));
+    assert_eq!(sent(&effects), ["to S2 t2: stored 2+4 2 after write 1"]);
     assert_eq!(bench.log(), "122222");
     let last = torn(Rules::without(&[Rule::ChecksumEndsLog]));
     let entry = last.node.log().get(Index(5)).expect("the piece is taken for an entry");
@@ -300,8 +300,8 @@ fn what_was_replaced_while_it_was_written_does_not_count_as_written() {
     bench.receive(2, 2, append((1, 1), "2", 0));
     bench.receive(3, 3, append((1, 1), "3", 0));
     bench.sync();
-    let told = bench.receive(3, 3, append((2, 3), "", 0));
-    assert!(sent(&told)[0].ends_with("after write 2"), "only the first write is done: {told:?}");
+    let effects = bench.receive(3, 3, append((2, 3), "", 0));
+    assert!(sent(&effects)[0].ends_with("after write 2"), "only the first write is done: {effects:?}");
     assert_eq!(bench.node.durable_index(), Index(1));
     bench.sync();
     assert_eq!(bench.node.durable_index(), Index(2));
@@ -317,8 +317,8 @@ fn nor_does_what_was_replaced_and_came_back_before_its_last_write_is_done() {
     for (durable, disk) in [(1, "12"), (1, "13"), (2, "12")] {
         bench.sync();
         assert_eq!((bench.node.durable_index(), bench.disk_log().as_str()), (Index(durable), disk));
-        let told = bench.receive(2, 4, append((2, 2), "", 0));
-        assert_eq!(sent(&told)[0].ends_with("after write 3"), durable == 1, "{told:?}");
+        let effects = bench.receive(2, 4, append((2, 2), "", 0));
+        assert_eq!(sent(&effects)[0].ends_with("after write 3"), durable == 1, "{effects:?}");
     }
 }
 

@@ -40,8 +40,8 @@ fn ack(bench: &mut NodeHarness, from: u8, round: u64) -> Vec<String> {
 }
 
 /// Returns the effects that answer a read.
-fn ready(told: &[String]) -> Vec<&str> {
-    told.iter().filter_map(|told| told.strip_suffix(" is ready")).collect()
+fn ready(effects: &[String]) -> Vec<&str> {
+    effects.iter().filter_map(|effect| effect.strip_suffix(" is ready")).collect()
 }
 
 // ReadIndex.
@@ -49,9 +49,9 @@ fn ready(told: &[String]) -> Vec<&str> {
 #[test]
 fn a_read_is_answered_when_a_majority_has_answered_a_round_that_began_after_it() {
     let mut bench = settled(noop());
-    let told = bench.read(7, ReadMode::ReadIndex);
-    assert_eq!(sent(&told), ["to S2 t2: append 1.2 - c1 r1", "to S3 t2: append 0.0 2 c1 r1"]);
-    assert_eq!(ready(&told), [""; 0]);
+    let effects = bench.read(7, ReadMode::ReadIndex);
+    assert_eq!(sent(&effects), ["to S2 t2: append 1.2 - c1 r1", "to S3 t2: append 0.0 2 c1 r1"]);
+    assert_eq!(ready(&effects), [""; 0]);
     assert_eq!(ready(&ack(&mut bench, 2, 1)), ["read 7"]);
     assert_eq!(ready(&ack(&mut bench, 3, 1)), [""; 0], "and once");
     assert_eq!(bench.log(), "2", "no entry was needed");
@@ -75,9 +75,9 @@ fn reads_that_come_during_a_round_share_the_next_one() {
     for id in 2..=4 {
         assert_eq!(sent(&bench.read(id, ReadMode::ReadIndex)), [""; 0], "a round is under way");
     }
-    let told = ack(&mut bench, 2, 1);
-    assert_eq!(ready(&told), ["read 1"]);
-    assert_eq!(sent(&told).len(), 2, "the next round begins");
+    let effects = ack(&mut bench, 2, 1);
+    assert_eq!(ready(&effects), ["read 1"]);
+    assert_eq!(sent(&effects).len(), 2, "the next round begins");
     assert_eq!(ready(&ack(&mut bench, 3, 1)), [""; 0], "a late answer of the first round");
     assert_eq!(ready(&ack(&mut bench, 3, 2)), ["read 2", "read 3", "read 4"]);
 }
@@ -86,8 +86,8 @@ fn reads_that_come_during_a_round_share_the_next_one() {
 fn a_round_whose_messages_are_lost_is_repeated_by_the_heartbeat() {
     let mut bench = settled(noop());
     bench.read(1, ReadMode::ReadIndex);
-    let told = bench.fire(Timer::Heartbeat);
-    assert!(sent(&told).iter().all(|message| message.ends_with("r1")), "{told:?}");
+    let effects = bench.fire(Timer::Heartbeat);
+    assert!(sent(&effects).iter().all(|message| message.ends_with("r1")), "{effects:?}");
     assert_eq!(ready(&ack(&mut bench, 2, 1)), ["read 1"]);
 }
 
@@ -95,8 +95,8 @@ fn a_round_whose_messages_are_lost_is_repeated_by_the_heartbeat() {
 fn a_follower_that_refuses_entries_confirms_its_leader_all_the_same() {
     let mut bench = settled(noop());
     bench.read(1, ReadMode::ReadIndex);
-    let told = bench.receive(3, 2, of_round(1, mismatch(2, 1, 0)));
-    assert_eq!(ready(&told), ["read 1"]);
+    let effects = bench.receive(3, 2, of_round(1, mismatch(2, 1, 0)));
+    assert_eq!(ready(&effects), ["read 1"]);
 }
 
 #[test]
@@ -106,14 +106,14 @@ fn a_new_leader_answers_no_read_before_an_entry_of_its_own_term_is_committed() {
         bench.read(1, mode);
         // Leadership is confirmed, but the leader has not committed an entry of its own term yet.
         for voter in [2, 3] {
-            let told = bench.receive(voter, 2, of_round(1, mismatch(2, 0, 1)));
-            assert_eq!(ready(&told), [""; 0], "{mode:?}");
+            let effects = bench.receive(voter, 2, of_round(1, mismatch(2, 0, 1)));
+            assert_eq!(ready(&effects), [""; 0], "{mode:?}");
         }
-        let mut told = bench.receive(2, 2, of_round(1, success(2, 0, 1)));
+        let mut effects = bench.receive(2, 2, of_round(1, success(2, 0, 1)));
         if mode == ReadMode::ReadIndex {
-            told = ack(&mut bench, 3, 2);
+            effects = ack(&mut bench, 3, 2);
         }
-        assert_eq!(ready(&told), ["read 1"], "{mode:?}");
+        assert_eq!(ready(&effects), ["read 1"], "{mode:?}");
     }
 }
 
@@ -125,8 +125,8 @@ fn a_leader_without_a_no_op_reads_after_the_first_command_of_its_term() {
     assert_eq!(bench.node.commit().0, 0, "both entries are of the term before");
     bench.propose();
     bench.sync_all();
-    let told = bench.receive(2, 2, success(2, 2, 1));
-    assert_eq!(sent(&told).len(), 2, "now a round makes sense: {told:?}");
+    let effects = bench.receive(2, 2, success(2, 2, 1));
+    assert_eq!(sent(&effects).len(), 2, "now a round makes sense: {effects:?}");
     assert_eq!(ready(&bench.receive(3, 2, of_round(1, success(2, 2, 0)))), ["read 1"]);
 }
 
@@ -136,9 +136,12 @@ fn a_deposed_leader_refuses_the_reads_that_wait_and_says_who_leads_if_it_knows()
         let mut bench = settled(noop());
         bench.read(1, ReadMode::ReadIndex);
         bench.read(2, ReadMode::Lease);
-        let told = bench.receive(2, 3, ends);
-        assert!(has(&told, "read 1: ask someone else") && has(&told, "read 2: ask someone else"), "{told:?}");
-        assert_eq!(ready(&told), [""; 0]);
+        let effects = bench.receive(2, 3, ends);
+        assert!(
+            has(&effects, "read 1: ask someone else") && has(&effects, "read 2: ask someone else"),
+            "{effects:?}"
+        );
+        assert_eq!(ready(&effects), [""; 0]);
     }
     let mut bench = settled(noop());
     bench.read(1, ReadMode::ReadIndex);
@@ -174,8 +177,8 @@ fn in_a_joint_configuration_both_majorities_confirm() {
         bench.receive(2, 2, success(2, 0, 1));
         bench.receive(4, 2, success(2, 0, 1));
         bench.read(1, ReadMode::ReadIndex);
-        let told: Vec<String> = answers.iter().flat_map(|&from| ack(&mut bench, from, 1)).collect();
-        assert_eq!(ready(&told) == ["read 1"], enough, "{answers:?}");
+        let effects: Vec<String> = answers.iter().flat_map(|&from| ack(&mut bench, from, 1)).collect();
+        assert_eq!(ready(&effects) == ["read 1"], enough, "{answers:?}");
     }
 }
 
@@ -223,9 +226,9 @@ fn without_a_lease_a_lease_read_is_confirmed_by_a_round() {
         ("another was asked to stand, and may yet", handed_over),
         ("leases are off", off),
     ] {
-        let told = bench.read(1, ReadMode::Lease);
-        let round = sent(&told).into_iter().filter(|message| message.contains("append")).count();
-        assert_eq!((ready(&told).len(), round), (0, 2), "{what}: {told:?}");
+        let effects = bench.read(1, ReadMode::Lease);
+        let round = sent(&effects).into_iter().filter(|message| message.contains("append")).count();
+        assert_eq!((ready(&effects).len(), round), (0, 2), "{what}: {effects:?}");
         let round = bench.node.leadership().unwrap().round.0;
         assert_eq!(ready(&ack(&mut bench, 2, round)), ["read 1"], "{what}");
     }
@@ -239,8 +242,8 @@ fn a_transfer_that_waits_for_the_others_log_keeps_the_lease_until_the_other_is_a
     bench.sync_all();
     bench.transfer(2);
     assert_eq!(bench.read(1, ReadMode::Lease), ["read 1 is ready"]);
-    let told = bench.receive(2, 2, success(2, 1, 1));
-    assert!(has(&told, "to S2 t2: stand now"), "{told:?}");
+    let effects = bench.receive(2, 2, success(2, 1, 1));
+    assert!(has(&effects, "to S2 t2: stand now"), "{effects:?}");
     assert_eq!(ready(&bench.read(2, ReadMode::Lease)), [""; 0]);
 }
 
@@ -273,14 +276,14 @@ fn a_lease_lasts_as_long_as_no_voter_can_vote_by_the_fastest_clock_allowed() {
 fn while_one_lease_lasts_the_next_is_earned() {
     let mut bench = settled(leases());
     ack(&mut bench, 3, 1);
-    let told = bench.fire(Timer::Heartbeat);
-    assert!(has(&told, "lease timer B") && !has(&told, "lease timer A"), "{told:?}");
+    let effects = bench.fire(Timer::Heartbeat);
+    assert!(has(&effects, "lease timer B") && !has(&effects, "lease timer A"), "{effects:?}");
     assert_eq!(bench.read(1, ReadMode::Lease), ["read 1 is ready"], "the first one still lasts");
     // The second lease counts only once a majority has answered its own round.
     assert!(!has(&ack(&mut bench, 2, 1), "no lease timer A"));
     assert!(has(&ack(&mut bench, 2, 2), "no lease timer A"), "it takes the first one's place");
-    let told = bench.fire(Timer::Heartbeat);
-    assert!(has(&told, "lease timer A"), "and so on, by turns: {told:?}");
+    let effects = bench.fire(Timer::Heartbeat);
+    assert!(has(&effects, "lease timer A"), "and so on, by turns: {effects:?}");
     bench.fire(Timer::LeaseB);
     assert_eq!(ready(&bench.read(2, ReadMode::Lease)), [""; 0], "unconfirmed, the next one is worth nothing");
 }
@@ -309,8 +312,8 @@ fn a_lease_that_was_not_earned_in_time_is_none_even_if_the_answers_come() {
 fn a_lease_ends_with_the_leadership() {
     let mut bench = settled(leases());
     ack(&mut bench, 3, 1);
-    let told = bench.step_described(Input::SteppedDown);
-    assert!(has(&told, "no lease timer A"), "{told:?}");
+    let effects = bench.step_described(Input::SteppedDown);
+    assert!(has(&effects, "no lease timer A"), "{effects:?}");
     assert_eq!(bench.read(1, ReadMode::Lease), ["read 1: ask someone else"]);
 }
 
@@ -324,13 +327,13 @@ fn a_restarted_voter_votes_for_nobody_before_a_shortest_election_timeout_has_pas
         let mut bench = NodeHarness::of(options, Configuration::of_first(3), 2, "2");
         bench.receive(2, 2, append((1, 2), "", 1));
         bench.crash();
-        let told = bench.receive(3, 3, vote_request(2, 1));
-        assert_eq!(sent(&told)[0].contains("yes"), at_once, "leases {lease}, stickiness {stickiness}");
+        let effects = bench.receive(3, 3, vote_request(2, 1));
+        assert_eq!(sent(&effects)[0].contains("yes"), at_once, "leases {lease}, stickiness {stickiness}");
         if !at_once {
             assert_eq!(bench.state(), "F2 v0 2 c0", "the request goes unheeded");
             bench.fire(Timer::Stickiness);
-            let told = bench.receive(3, 3, vote_request(2, 1));
-            assert!(sent(&told)[0].contains("yes"), "{told:?}");
+            let effects = bench.receive(3, 3, vote_request(2, 1));
+            assert!(sent(&effects)[0].contains("yes"), "{effects:?}");
         }
     }
 }
@@ -577,10 +580,10 @@ fn a_probing_follower_confirms_reads_like_any_other() {
     // meanwhile.
     let mut bench = settled(Options { window: 4, ..noop() });
     assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Probe { sent: true });
-    let told = bench.step(Input::ReadAsked(ReadId(1), ReadMode::ReadIndex));
-    assert!(told.iter().any(|effect| matches!(effect, Effect::Send(message, _) if message.to == s(3))));
-    let told = bench.receive(3, 2, of_round(1, appended(2, 0, 1, AppendOutcome::Mismatch { hint: None })));
-    assert_eq!(ready(&told), ["read 1"]);
+    let effects = bench.step(Input::ReadAsked(ReadId(1), ReadMode::ReadIndex));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Send(message, _) if message.to == s(3))));
+    let effects = bench.receive(3, 2, of_round(1, appended(2, 0, 1, AppendOutcome::Mismatch { hint: None })));
+    assert_eq!(ready(&effects), ["read 1"]);
 }
 
 #[test]

@@ -257,14 +257,14 @@ fn a_transfer_ends_with_the_leadership_in_which_it_began() {
 /// election; here a configuration takes effect when it is appended.
 #[test]
 fn a_candidate_counts_by_the_configuration_in_its_log_committed_or_not() {
-    for (told, restarted) in [(false, false), (false, true), (true, false), (true, true)] {
+    for (is_transfer, restarted) in [(false, false), (false, true), (true, false), (true, true)] {
         let mut bench = node(options(), "123", 1, &of_terms("1"));
         hear(&mut bench, 2, 1, append_entries((1, 1), &[change(1, "1234")], 1));
         bench.sync_all();
         if restarted {
             bench.crash();
         }
-        let effects = if told {
+        let effects = if is_transfer {
             hear(&mut bench, 2, 1, MessageBody::TimeoutNow)
         } else {
             bench.step(Input::Fired(Timer::Election))
@@ -294,8 +294,8 @@ fn a_vote_is_kept_when_the_leader_of_its_term_is_heard() {
             }
             bench.sync_all();
             let vote = if kept { "no 2" } else { "yes 2" };
-            let told = bench.receive(3, 2, vote_request(2, 9));
-            assert!(told.iter().any(|effect| effect.contains(vote)), "{heard:?}: {told:?}");
+            let effects = bench.receive(3, 2, vote_request(2, 9));
+            assert!(effects.iter().any(|effect| effect.contains(vote)), "{heard:?}: {effects:?}");
             // With the rule off the next request of the leader clears the second vote as well.
             bench.receive(2, 2, heard.clone());
             assert!(bench.state().starts_with(state), "{heard:?}: {}", bench.state());

@@ -37,7 +37,7 @@ fn extent(bench: &NodeHarness) -> (u64, u64, u64) {
 fn a_snapshot_is_wanted_when_so_many_entries_were_applied_since_the_last() {
     let options = Options { snapshot_every: 3, ..options() };
     let mut bench = NodeHarness::with(options, 3, 2, 0, "222222");
-    let wanted = |told: Vec<String>| told.iter().any(|effect| effect == "take a snapshot");
+    let wanted = |effects: Vec<String>| effects.iter().any(|effect| effect == "take a snapshot");
     assert!(!wanted(bench.receive(2, 2, append((6, 2), "", 2))));
     assert!(wanted(bench.receive(2, 2, append((6, 2), "", 3))));
     bench.take_snapshot(3, 4);
@@ -98,8 +98,8 @@ fn a_restart_begins_with_the_snapshot_and_the_rest_of_the_log() {
     let node = &bench.node;
     assert_eq!((node.commit(), node.applied()), (Index(3), Index(3)));
     assert_eq!((bench.log().as_str(), extent(&bench)), ("2", (4, 4, 3)));
-    let told = bench.receive(2, 2, append((4, 2), "", 4));
-    assert!(has(&told, "apply to 4"), "{told:?}");
+    let effects = bench.receive(2, 2, append((4, 2), "", 4));
+    assert!(has(&effects, "apply to 4"), "{effects:?}");
 }
 
 #[test]
@@ -107,13 +107,13 @@ fn the_last_term_is_the_snapshots_where_the_log_is_empty() {
     let mut bench = follower("22", 2);
     bench.take_snapshot(2, 4);
     bench.sync_all();
-    let told = bench.fire(Timer::Election);
-    assert!(sent(&told)[0].contains("vote? 2.2"), "{told:?}");
+    let effects = bench.fire(Timer::Election);
+    assert!(sent(&effects)[0].contains("vote? 2.2"), "{effects:?}");
     // A candidate with an older log is refused, and one with an equal log gets the vote.
-    let told = NodeHarness::receive(&mut bench.clone(), 2, 9, vote_request(2, 1));
-    assert!(sent(&told)[0].contains("no 9"), "{told:?}");
-    let told = bench.receive(2, 9, vote_request(2, 2));
-    assert!(sent(&told)[0].contains("yes 9"), "{told:?}");
+    let effects = NodeHarness::receive(&mut bench.clone(), 2, 9, vote_request(2, 1));
+    assert!(sent(&effects)[0].contains("no 9"), "{effects:?}");
+    let effects = bench.receive(2, 9, vote_request(2, 2));
+    assert!(sent(&effects)[0].contains("yes 9"), "{effects:?}");
 }
 
 #[test]
@@ -142,9 +142,9 @@ fn a_snapshot_knows_the_configuration_of_its_own_point_not_a_later_one() {
 fn a_snapshot_that_covers_nothing_new_is_acknowledged_and_ignored() {
     let mut bench = follower("2222", 3);
     for (index, answer) in [(1, "snapshot 1 installed 2"), (3, "snapshot 3 installed 2")] {
-        let told = bench.receive(2, 2, snapshot_chunk((index, 2), three(), 0..4, true));
-        assert_eq!(sent(&told), [format!("to S2 t2: {answer}")]);
-        assert!(has(&told, "election timer"), "it is a leader's word: {told:?}");
+        let effects = bench.receive(2, 2, snapshot_chunk((index, 2), three(), 0..4, true));
+        assert_eq!(sent(&effects), [format!("to S2 t2: {answer}")]);
+        assert!(has(&effects, "election timer"), "it is a leader's word: {effects:?}");
         assert_eq!((extent(&bench), bench.state().as_str()), ((1, 4, 0), "F2 v0 2222 c3"));
     }
 }
@@ -152,8 +152,8 @@ fn a_snapshot_that_covers_nothing_new_is_acknowledged_and_ignored() {
 #[test]
 fn a_snapshot_of_an_older_term_is_refused() {
     let mut bench = NodeHarness::new(3, 3, 0, "");
-    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
-    assert_eq!(told, ["to S2 t3: snapshot 5 stale 2"]);
+    let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
+    assert_eq!(effects, ["to S2 t3: snapshot 5 stale 2"]);
     assert_eq!(extent(&bench), (1, 0, 0));
 }
 
@@ -175,11 +175,11 @@ fn a_snapshot_takes_the_place_of_the_state_machine_and_of_what_it_covers() {
     for row in rows(table) {
         let (index, term) = index_and_term(row[1]);
         let mut bench = NodeHarness::new(3, 3, 0, dash(row[0]));
-        let told = bench.receive(2, 3, snapshot_chunk((index, term), three(), 0..4, true));
-        assert!(has(&told, "restore 3"), "{row:?}: {told:?}");
+        let effects = bench.receive(2, 3, snapshot_chunk((index, term), three(), 0..4, true));
+        assert!(has(&effects, "restore 3"), "{row:?}: {effects:?}");
         assert_eq!((bench.log().as_str(), bench.node.commit()), (row[2], Index(3)), "{row:?}");
         assert_eq!(bench.node.applied(), Index(3));
-        let answer: Vec<&str> = sent(&told);
+        let answer: Vec<&str> = sent(&effects);
         assert_eq!(answer, ["to S2 t3: snapshot 3 installed 3 after write 1"], "{row:?}");
         bench.sync_all();
         assert_eq!(bench.disk_log(), row[2], "{row:?}: and so it is on the disk");
@@ -194,8 +194,8 @@ fn what_is_kept_behind_a_snapshot_counts_as_on_the_disk_only_when_it_is() {
     bench.receive(2, 2, append((1, 2), "2222", 0));
     bench.receive(2, 2, snapshot_chunk((3, 2), three(), 0..4, true));
     assert_eq!(bench.log(), "22");
-    let told = bench.receive(2, 2, append((5, 2), "", 0));
-    assert!(sent(&told)[0].contains("after write"), "entries 2 to 5 are still being written: {told:?}");
+    let effects = bench.receive(2, 2, append((5, 2), "", 0));
+    assert!(sent(&effects)[0].contains("after write"), "entries 2 to 5 are still being written: {effects:?}");
     bench.crash();
     assert_eq!((bench.log().as_str(), extent(&bench).2), ("2", 0), "neither write was done");
 }
@@ -210,16 +210,16 @@ fn a_crash_between_two_pieces_forgets_them_and_leaves_all_as_it_was() {
     assert_eq!(bench.node.incoming(), Some((Index(5), 4)));
     bench.crash();
     assert_eq!((bench.node.incoming(), extent(&bench)), (None, (1, 2, 0)));
-    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 4..8, true));
-    assert_eq!(sent(&told), ["to S2 t2: snapshot 5 more from 0 2"], "from the beginning, please");
+    let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 4..8, true));
+    assert_eq!(sent(&effects), ["to S2 t2: snapshot 5 more from 0 2"], "from the beginning, please");
 }
 
 #[test]
 fn pieces_come_in_any_order_twice_or_not_at_all_and_the_snapshot_is_the_leaders() {
     let mut bench = follower("22", 1);
     let more = |bench: &mut NodeHarness, bytes: std::ops::Range<u8>| {
-        let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), bytes, false));
-        sent(&told)[0].strip_prefix("to S2 t2: snapshot 5 more from ").unwrap().to_string()
+        let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), bytes, false));
+        sent(&effects)[0].strip_prefix("to S2 t2: snapshot 5 more from ").unwrap().to_string()
     };
     assert_eq!(more(&mut bench, 0..3), "3 2");
     assert_eq!(more(&mut bench, 0..3), "3 2", "twice");
@@ -227,19 +227,19 @@ fn pieces_come_in_any_order_twice_or_not_at_all_and_the_snapshot_is_the_leaders(
     assert_eq!(more(&mut bench, 3..6), "6 2");
     assert_eq!(more(&mut bench, 0..3), "6 2", "an old one, late");
     assert_eq!(more(&mut bench, 6..9), "9 2");
-    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
-    assert!(has(&told, "restore 5"), "{told:?}");
+    let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
+    assert!(has(&effects, "restore 5"), "{effects:?}");
     assert_eq!(bench.node.snapshot().unwrap().data[..], [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
     // The last chunk arrives again, since the reply was lost.
-    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
-    assert!(sent(&told)[0].contains("snapshot 5 installed") && !has(&told, "restore 5"), "{told:?}");
+    let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 9..10, true));
+    assert!(sent(&effects)[0].contains("snapshot 5 installed") && !has(&effects, "restore 5"), "{effects:?}");
 }
 
 #[test]
 fn the_last_piece_alone_is_no_snapshot() {
     let mut bench = follower("22", 1);
-    let told = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 6..8, true));
-    assert_eq!(sent(&told), ["to S2 t2: snapshot 5 more from 0 2"]);
+    let effects = bench.receive(2, 2, snapshot_chunk((5, 2), three(), 6..8, true));
+    assert_eq!(sent(&effects), ["to S2 t2: snapshot 5 more from 0 2"]);
     assert_eq!(extent(&bench), (1, 2, 0));
 }
 
@@ -247,15 +247,15 @@ fn the_last_piece_alone_is_no_snapshot() {
 fn pieces_of_another_snapshot_or_of_another_leader_are_not_mixed_in() {
     let mut bench = follower("22", 1);
     bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, false));
-    let told = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
-    assert_eq!(sent(&told), ["to S2 t2: snapshot 6 more from 0 2"]);
+    let effects = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
+    assert_eq!(sent(&effects), ["to S2 t2: snapshot 6 more from 0 2"]);
     bench.receive(2, 2, snapshot_chunk((6, 2), three(), 0..4, false));
     // The leader of term 3 sends the same snapshot, possibly in different chunks.
-    let told = bench.receive(3, 3, snapshot_chunk((6, 2), three(), 4..8, true));
-    assert_eq!(sent(&told)[0].split(" after").next(), Some("to S3 t3: snapshot 6 more from 0 3"));
+    let effects = bench.receive(3, 3, snapshot_chunk((6, 2), three(), 4..8, true));
+    assert_eq!(sent(&effects)[0].split(" after").next(), Some("to S3 t3: snapshot 6 more from 0 3"));
     bench.receive(3, 3, snapshot_chunk((6, 2), three(), 0..4, false));
-    let told = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
-    assert!(sent(&told)[0].contains("stale"), "the old leader's comes too late: {told:?}");
+    let effects = bench.receive(2, 2, snapshot_chunk((6, 2), three(), 4..8, true));
+    assert!(sent(&effects)[0].contains("stale"), "the old leader's comes too late: {effects:?}");
     assert!(has(&bench.receive(3, 3, snapshot_chunk((6, 2), three(), 4..8, true)), "restore 6"));
 }
 
@@ -264,8 +264,8 @@ fn an_older_snapshot_that_comes_late_changes_nothing() {
     let mut bench = follower("22", 1);
     bench.receive(2, 2, snapshot_chunk((5, 2), three(), 0..4, true));
     bench.receive(2, 2, append((5, 2), "2", 6));
-    let told = bench.receive(2, 2, snapshot_chunk((4, 2), Configuration::of_first(5), 0..9, true));
-    assert_eq!(sent(&told)[0].split(" after").next(), Some("to S2 t2: snapshot 4 installed 2"));
+    let effects = bench.receive(2, 2, snapshot_chunk((4, 2), Configuration::of_first(5), 0..9, true));
+    assert_eq!(sent(&effects)[0].split(" after").next(), Some("to S2 t2: snapshot 4 installed 2"));
     assert_eq!((bench.log().as_str(), extent(&bench)), ("2", (6, 6, 5)));
     assert_eq!(*bench.node.configuration(), three());
 }
@@ -296,17 +296,17 @@ fn entries_go_on_behind_a_snapshot_and_begin_before_it() {
         ((4, 2), "22", "2"),
     ] {
         let mut bench = bench.clone();
-        let told = bench.receive(2, 2, append(prev, new, 0));
+        let effects = bench.receive(2, 2, append(prev, new, 0));
         let (prev, count) = (prev.0, new.len() as u64);
         let last = (prev + count).max(5);
-        assert!(sent(&told)[0].contains(&format!("stored {prev}+{count}")), "{told:?}");
+        assert!(sent(&effects)[0].contains(&format!("stored {prev}+{count}")), "{effects:?}");
         assert_eq!(extent(&bench), (6, last, 5), "{prev}+{count}");
         let behind = log.trim_start_matches('-').len().min(last as usize - 5);
         assert_eq!(bench.log().trim_start_matches('-').len(), behind, "{prev}+{count}");
         assert!(bench.node.commit() >= Index(5));
     }
-    let told = bench.receive(2, 2, append((6, 2), "2", 0));
-    assert!(sent(&told)[0].contains("mismatch 6"), "one is missing: {told:?}");
+    let effects = bench.receive(2, 2, append((6, 2), "2", 0));
+    assert!(sent(&effects)[0].contains("mismatch 6"), "one is missing: {effects:?}");
 }
 
 // Sending a snapshot.
@@ -339,13 +339,13 @@ fn stepped_down(mut bench: NodeHarness) -> NodeHarness {
 /// The leader learns that S3's log is empty, and sends the first chunk.
 fn sending() -> NodeHarness {
     let mut bench = compacted();
-    let told = bench.receive(3, 2, mismatch(2, 2, 3));
-    assert_eq!(to_3(&told), ["to S3 t2: snapshot 4.2 0+4"]);
+    let effects = bench.receive(3, 2, mismatch(2, 2, 3));
+    assert_eq!(to_3(&effects), ["to S3 t2: snapshot 4.2 0+4"]);
     bench
 }
 
-fn to_3(told: &[String]) -> Vec<&str> {
-    sent(told).into_iter().filter(|message| message.starts_with("to S3")).collect()
+fn to_3(effects: &[String]) -> Vec<&str> {
+    sent(effects).into_iter().filter(|message| message.starts_with("to S3")).collect()
 }
 
 fn more(bench: &mut NodeHarness, begun: u64, next: u64) -> Vec<String> {
@@ -357,8 +357,8 @@ fn who_needs_entries_that_are_gone_is_sent_the_snapshot_piece_by_piece_and_then_
     let mut bench = sending();
     assert_eq!(to_3(&more(&mut bench, 0, 4)), ["to S3 t2: snapshot 4.2 4+4"]);
     assert_eq!(to_3(&more(&mut bench, 4, 8)), ["to S3 t2: snapshot 4.2 8+2 done"]);
-    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
-    assert_eq!(to_3(&told), ["to S3 t2: append 4.2 2 c5"]);
+    let effects = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
+    assert_eq!(to_3(&effects), ["to S3 t2: append 4.2 2 c5"]);
     assert_eq!(bench.progress(3), (5, 4));
     assert!(bench.node.leadership().unwrap().sending.is_empty());
 }
@@ -386,9 +386,10 @@ fn a_hint_that_names_the_term_of_the_snapshots_end_leads_to_the_entry_behind_it(
     bench.propose();
     let mut bench = stepped_down(bench).elected();
     let hint = ConflictHint { term: Some(Term(2)), index: Index(2) };
-    let told = bench.receive(3, 4, appended(4, 5, 0, AppendOutcome::Mismatch { hint: Some(hint) }));
-    let told: Vec<&str> = sent(&told).into_iter().filter(|told| told.starts_with("to S3")).collect();
-    assert_eq!(told, ["to S3 t4: append 3.2 33 c4"], "S3 has entry 3: a snapshot would be for nothing");
+    let effects = bench.receive(3, 4, appended(4, 5, 0, AppendOutcome::Mismatch { hint: Some(hint) }));
+    let messages: Vec<&str> =
+        sent(&effects).into_iter().filter(|effect| effect.starts_with("to S3")).collect();
+    assert_eq!(messages, ["to S3 t4: append 3.2 33 c4"], "S3 has entry 3: a snapshot would be for nothing");
 }
 
 #[test]
@@ -435,9 +436,9 @@ fn a_snapshot_that_is_being_sent_stays_the_same_though_a_newer_one_is_taken() {
     assert_eq!(extent(&bench), (9, 8, 8));
     assert_eq!(to_3(&more(&mut bench, 4, 8)), ["to S3 t2: snapshot 4.2 8+2 done"]);
     // The entries after the old snapshot are compacted by now, so the leader sends the new snapshot.
-    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
+    let effects = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 8, SnapshotOutcome::Installed));
     let next = bench.fire(Timer::Heartbeat);
-    let again = [to_3(&told), to_3(&next)].concat();
+    let again = [to_3(&effects), to_3(&next)].concat();
     assert!(again.contains(&"to S3 t2: snapshot 8.2 0+4"), "{again:?}");
 }
 
@@ -448,12 +449,12 @@ fn a_new_leader_begins_again_with_its_own_snapshot() {
     bench.take_snapshot(3, 6);
     bench.sync_all();
     let mut bench = bench.elected();
-    let told = bench.receive(3, 3, mismatch(3, 3, 0));
-    assert_eq!(to_3(&told), ["to S3 t3: snapshot 3.2 0+6 done"], "whole, without a limit");
+    let effects = bench.receive(3, 3, mismatch(3, 3, 0));
+    assert_eq!(to_3(&effects), ["to S3 t3: snapshot 3.2 0+6 done"], "whole, without a limit");
     // S3 answers what the old leader had sent.
     assert_eq!(more(&mut bench, 0, 4), [""; 0]);
-    let told = bench.step(Input::Fired(Timer::Heartbeat));
-    assert!(told.iter().any(|effect| matches!(effect, Effect::Send(message, _) if message.to == s(3))));
+    let effects = bench.step(Input::Fired(Timer::Heartbeat));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Send(message, _) if message.to == s(3))));
 }
 
 #[test]
@@ -464,9 +465,9 @@ fn with_a_window_entries_are_streamed_again_once_the_snapshot_is_there() {
     assert!(matches!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Snapshot { .. }));
     (0..5).for_each(|_| drop(bench.propose()));
     bench.sync_all();
-    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 0, SnapshotOutcome::Installed));
+    let effects = bench.receive(3, 2, snapshot_chunk_reply(2, 4, 0, SnapshotOutcome::Installed));
     // 5 to 10 are missing: as many as the window takes, two in a message.
-    assert_eq!(to_3(&told), ["to S3 t2: append 4.2 22 c5", "to S3 t2: append 6.2 22 c5"]);
+    assert_eq!(to_3(&effects), ["to S3 t2: append 4.2 22 c5", "to S3 t2: append 6.2 22 c5"]);
     assert_eq!(bench.node.progress(s(3)).unwrap().mode, ReplicationMode::Replicate);
 }
 

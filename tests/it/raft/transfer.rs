@@ -23,8 +23,8 @@ fn settled(options: Options) -> NodeHarness {
 #[test]
 fn who_has_the_whole_log_is_asked_to_start_an_election_at_once() {
     let mut bench = settled(options());
-    let told = bench.transfer(2);
-    assert!(has(&told, "to S2 t2: stand now") && has(&told, "transfer timer"), "{told:?}");
+    let effects = bench.transfer(2);
+    assert!(has(&effects, "to S2 t2: stand now") && has(&effects, "transfer timer"), "{effects:?}");
     assert_eq!((bench.node.transferring(), bench.node.is_leader()), (Some(s(2)), true));
 }
 
@@ -34,15 +34,15 @@ fn who_lacks_entries_gets_them_first() {
     bench.propose();
     bench.propose();
     bench.sync_all();
-    let told = bench.transfer(3);
-    assert_eq!(sent(&told), ["to S3 t2: append 1.1 22 c0"], "at once, not with the next heartbeat");
+    let effects = bench.transfer(3);
+    assert_eq!(sent(&effects), ["to S3 t2: append 1.1 22 c0"], "at once, not with the next heartbeat");
     assert_eq!(sent(&bench.receive(3, 2, success(2, 1, 1))), ["to S3 t2: append 2.2 2 c2"], "half of them");
-    let told = bench.receive(2, 2, success(2, 1, 2));
-    assert!(!told.iter().any(|effect| effect.contains("stand now")), "it is not S2's turn: {told:?}");
-    let told = bench.receive(3, 2, success(2, 2, 1));
-    assert!(has(&told, "to S3 t2: stand now"), "{told:?}");
-    let told = bench.receive(3, 2, success(2, 3, 0));
-    assert!(!has(&told, "to S3 t2: stand now"), "once is enough: {told:?}");
+    let effects = bench.receive(2, 2, success(2, 1, 2));
+    assert!(!effects.iter().any(|effect| effect.contains("stand now")), "it is not S2's turn: {effects:?}");
+    let effects = bench.receive(3, 2, success(2, 2, 1));
+    assert!(has(&effects, "to S3 t2: stand now"), "{effects:?}");
+    let effects = bench.receive(3, 2, success(2, 3, 0));
+    assert!(!has(&effects, "to S3 t2: stand now"), "once is enough: {effects:?}");
 }
 
 #[test]
@@ -53,11 +53,11 @@ fn who_needs_a_snapshot_gets_that_first() {
     bench.receive(2, 2, success(2, 2, 1));
     bench.take_snapshot(3, 4);
     bench.sync_all();
-    let told = bench.transfer(3);
-    assert_eq!(sent(&told), ["to S3 t2: snapshot 3.2 0+4 done"]);
+    let effects = bench.transfer(3);
+    assert_eq!(sent(&effects), ["to S3 t2: snapshot 3.2 0+4 done"]);
     let installed = wavetank::raft::SnapshotOutcome::Installed;
-    let told = bench.receive(3, 2, snapshot_chunk_reply(2, 3, 0, installed));
-    assert!(has(&told, "to S3 t2: stand now"), "{told:?}");
+    let effects = bench.receive(3, 2, snapshot_chunk_reply(2, 3, 0, installed));
+    assert!(has(&effects, "to S3 t2: stand now"), "{effects:?}");
 }
 
 #[test]
@@ -112,17 +112,17 @@ fn when_it_was_given_up_another_can_begin() {
     let mut bench = settled(options());
     bench.transfer(2);
     bench.fire(Timer::Transfer);
-    let told = bench.transfer(3);
-    assert!(has(&told, "to S3 t2: stand now") && has(&told, "transfer timer"), "{told:?}");
+    let effects = bench.transfer(3);
+    assert!(has(&effects, "to S3 t2: stand now") && has(&effects, "transfer timer"), "{effects:?}");
 }
 
 #[test]
 fn it_ends_with_the_leadership() {
     let mut bench = settled(options());
     bench.transfer(2);
-    let told = bench.receive(2, 3, transfer_request(1, 1));
+    let effects = bench.receive(2, 3, transfer_request(1, 1));
     assert_eq!(bench.state(), "F3 v2 1 c0");
-    assert!(has(&told, "no transfer timer"), "{told:?}");
+    assert!(has(&effects, "no transfer timer"), "{effects:?}");
     assert_eq!((bench.node.transferring(), bench.propose()), (None, vec!["ask someone else".to_string()]));
 }
 
@@ -134,9 +134,9 @@ fn who_is_asked_to_start_an_election_does_so_though_it_hears_the_leader_and_says
         let options = Options { pre_vote, stickiness: true, ..options() };
         let mut bench = NodeHarness::with(options, 3, 2, 0, "12");
         bench.receive(3, 2, append((2, 2), "", 0));
-        let told = bench.receive(3, 2, MessageBody::TimeoutNow);
+        let effects = bench.receive(3, 2, MessageBody::TimeoutNow);
         let asks = ["S2", "S3"].map(|to| format!("to {to} t3: vote? 2.2 by transfer after write 1"));
-        assert_eq!(sent(&told), asks);
+        assert_eq!(sent(&effects), asks);
         assert_eq!(bench.state(), "C3 v1 12 c0");
         bench.sync_all();
         assert!(sent(&bench.fire(Timer::Heartbeat))[0].ends_with("by transfer"), "and again");
@@ -236,9 +236,9 @@ fn leadership_goes_round_while_clients_write_and_none_of_them_fails() {
             assert_eq!(ask(&mut run, put("x", &n.to_string())), done());
             wait(&mut run, 300);
         }
-        let told = run.events().iter().filter_map(|event| event.finished.as_deref());
-        assert!(told.clone().count() > 20);
-        assert!(told.clone().all(|finished| finished.outcome == done()));
+        let outcomes = run.events().iter().filter_map(|event| event.finished.as_deref());
+        assert!(outcomes.clone().count() > 20);
+        assert!(outcomes.clone().all(|finished| finished.outcome == done()));
         assert_eq!(broken(&run), []);
     }
 }

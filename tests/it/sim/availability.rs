@@ -56,14 +56,14 @@ fn settled(options: Options, voters: &str) -> NodeHarness {
 /// Makes a follower acknowledge all entries up to `upto`. Returns the leader's effects after its writes
 /// finish.
 fn stored(bench: &mut NodeHarness, from: u8, upto: u64) -> Vec<String> {
-    let mut told = bench.sync_all();
-    told.extend(bench.receive(from, 2, success(2, 0, upto)));
-    told.extend(bench.sync_all());
-    told
+    let mut effects = bench.sync_all();
+    effects.extend(bench.receive(from, 2, success(2, 0, upto)));
+    effects.extend(bench.sync_all());
+    effects
 }
 
-fn has_timeout_now(told: &[String], to: u8) -> bool {
-    has(told, &format!("to S{to} t2: stand now"))
+fn has_timeout_now(effects: &[String], to: u8) -> bool {
+    has(effects, &format!("to S{to} t2: stand now"))
 }
 
 // CheckQuorum and membership (D6.2).
@@ -98,8 +98,8 @@ fn a_learner_that_becomes_a_voter_counts_as_heard_as_well() {
 fn a_voter_that_has_just_joined_confirms_no_round_of_heartbeats() {
     let mut bench = settled(checked(), "1");
     bench.change(ConfigChange::Add(s(2)));
-    let told = bench.read(1, ReadMode::ReadIndex);
-    assert!(!has(&told, "read 1 is ready"), "{told:?}");
+    let effects = bench.read(1, ReadMode::ReadIndex);
+    assert!(!has(&effects, "read 1 is ready"), "{effects:?}");
 }
 
 #[test]
@@ -140,8 +140,8 @@ fn while_leadership_is_handed_over_the_leader_appends_no_c_new() {
     bench.change(to_joint("1234", false));
     bench.transfer(2);
     stored(&mut bench, 3, 2);
-    let told = stored(&mut bench, 2, 2);
-    assert!(has_timeout_now(&told, 2), "{told:?}");
+    let effects = stored(&mut bench, 2, 2);
+    assert!(has_timeout_now(&effects, 2), "{effects:?}");
     stored(&mut bench, 4, 2);
     assert_eq!((bench.node.commit(), bench.log().as_str()), (Index(2), "22"), "C_old,new is committed");
     bench.fire(Timer::Transfer);
@@ -209,8 +209,8 @@ fn reads_that_put_off_the_heartbeat_hold_up_neither_timeout_now_nor_the_check_of
     let mut bench = settled(noop(), "123");
     bench.receive(2, 2, success(2, 1, 0));
     bench.transfer(2);
-    let told = bench.read(1, ReadMode::ReadIndex);
-    assert!(has(&told, "heartbeat timer") && has_timeout_now(&told, 2), "{told:?}");
+    let effects = bench.read(1, ReadMode::ReadIndex);
+    assert!(has(&effects, "heartbeat timer") && has_timeout_now(&effects, 2), "{effects:?}");
 
     let mut bench = settled(noop(), "123");
     bench.node.set_options(checked());
@@ -333,9 +333,9 @@ fn a_leader_without_an_entry_of_its_own_term_appends_the_no_op_that_is_switched_
     bench.fire(Timer::Heartbeat);
     assert_eq!(bench.log(), "1");
     bench.node.set_options(noop());
-    let told = bench.fire(Timer::Heartbeat);
+    let effects = bench.fire(Timer::Heartbeat);
     assert_eq!(bench.log(), "12");
-    assert_eq!(sent(&told), ["to S2 t2: append 1.1 2 c0", "to S3 t2: append 1.1 2 c0"]);
+    assert_eq!(sent(&effects), ["to S2 t2: append 1.1 2 c0", "to S3 t2: append 1.1 2 c0"]);
     bench.fire(Timer::Heartbeat);
     assert_eq!(bench.log(), "12", "one is enough");
 }
@@ -378,12 +378,12 @@ fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recordi
     };
     let recording = Run::new(&Setup { options: short(1), ..Setup::new(3, 1) }).unwrap().recording();
     assert!(Run::replay(&recording).is_ok());
-    let told = "999 µs to 9 ms is out of range for election; use 1 ms to 600 s";
-    assert_eq!(short(999).check_new().unwrap_err().to_string(), told);
+    let expected = "999 µs to 9 ms is out of range for election; use 1 ms to 600 s";
+    assert_eq!(short(999).check_new().unwrap_err().to_string(), expected);
     assert_eq!(short(1000).check_new(), Ok(()));
     let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).unwrap();
     let refused = timeline.act(Action::SetOptions { options: short(999).into() }).unwrap_err();
-    assert_eq!(refused.to_string(), told);
+    assert_eq!(refused.to_string(), expected);
     assert!(timeline.act(Action::SetOptions { options: short(1000).into() }).is_ok());
 }
 
@@ -468,9 +468,9 @@ fn with_the_option_a_removed_leader_transfers_leadership_before_it_steps_down() 
     let mut bench = settled(Options { hand_over_on_removal: true, ..noop() }, "123");
     bench.change(ConfigChange::Remove(s(1)));
     stored(&mut bench, 3, 2);
-    let told = stored(&mut bench, 2, 2);
-    assert_eq!((bench.node.is_leader(), bench.node.transferring()), (true, Some(s(2))), "{told:?}");
-    assert!(has_timeout_now(&told, 2), "{told:?}");
+    let effects = stored(&mut bench, 2, 2);
+    assert_eq!((bench.node.is_leader(), bench.node.transferring()), (true, Some(s(2))), "{effects:?}");
+    assert!(has_timeout_now(&effects, 2), "{effects:?}");
     assert_eq!(bench.propose(), ["refused: it is transferring leadership to S2"]);
     bench.receive(2, 3, transfer_request(2, 2));
     assert_eq!(bench.node.role().name(), RoleName::Follower);
@@ -532,15 +532,19 @@ fn a_server_can_refuse_its_vote_in_silence() {
         let mut bench = NodeHarness::of(options, of("1234"), 4, "3");
         // Requests with a stale log, a good log, a second candidate in the same term, and a stale term. Then
         // a leader appears.
-        let mut told = bench.receive(2, 5, vote_request(2, 9));
-        told.extend(bench.receive(3, 5, vote_request(3, 1)));
-        told.extend(bench.receive(4, 5, vote_request(3, 1)));
-        told.extend(bench.receive(2, 4, vote_request(3, 1)));
+        let mut effects = bench.receive(2, 5, vote_request(2, 9));
+        effects.extend(bench.receive(3, 5, vote_request(3, 1)));
+        effects.extend(bench.receive(4, 5, vote_request(3, 1)));
+        effects.extend(bench.receive(2, 4, vote_request(3, 1)));
         bench.receive(3, 5, append((1, 3), "", 0));
-        told.extend(bench.receive(4, 6, vote_request(3, 1)));
+        effects.extend(bench.receive(4, 6, vote_request(3, 1)));
         assert_eq!(bench.state(), "F5 v3 3 c0");
-        let is_answer = |told: &&String| told.contains(": yes ") || told.contains(": no ");
-        told.iter().filter(is_answer).map(|told| told[..told.find(':').unwrap() + 5].into()).collect()
+        let is_answer = |effects: &&String| effects.contains(": yes ") || effects.contains(": no ");
+        effects
+            .iter()
+            .filter(is_answer)
+            .map(|effect| effect[..effect.find(':').unwrap() + 5].into())
+            .collect()
     };
     let all: Vec<String> = answers(false);
     assert_eq!(all, ["to S2 t5: no ", "to S3 t5: yes", "to S4 t5: no ", "to S2 t5: no ", "to S4 t5: no "]);

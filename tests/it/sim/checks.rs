@@ -73,8 +73,9 @@ fn lines(run: &Run, violation: &Violation) -> Vec<String> {
     let index = index.map_or("no index".into(), |index| format!("index {index}"));
     let mut lines = vec![format!("{servers} {index}: {sentence}")];
     lines.extend(values.iter().map(|fact| format!("{}: {}", fact.label, fact.text)));
-    let told = |event: &EventId| format!("→ {}", run.event(*event).map_or("the start".into(), |e| deed(e)));
-    lines.extend(events.iter().map(told));
+    let describe =
+        |event: &EventId| format!("→ {}", run.event(*event).map_or("the start".into(), |e| deed(e)));
+    lines.extend(events.iter().map(describe));
     lines
 }
 
@@ -143,14 +144,14 @@ fn a_leader_that_changes_its_log_is_named_with_its_election() {
         );
         checker.violations().first().map(|violation| lines(&run, violation))
     };
-    let said = [
+    let expected = [
         "{S1} index 2: S1, the leader of term 2, overwrote or deleted entry 2 of its own log.",
         "previous end of its log: 2",
         "first index written: 2",
         "→ S1 leads term 2",
         "→ S1 ",
     ];
-    assert_eq!(wrote(2), Some(said.map(String::from).to_vec()));
+    assert_eq!(wrote(2), Some(expected.map(String::from).to_vec()));
     assert_eq!(wrote(3), None, "what comes behind the end is appended");
 }
 
@@ -415,7 +416,7 @@ fn a_vote_that_nobody_heard_of_may_be_lost_in_a_crash() {
 
 #[test]
 fn a_candidacy_that_nobody_heard_of_may_be_lost_in_a_crash() {
-    let stand = |off: &[Rule]| {
+    let run_election = |off: &[Rule]| {
         let mut run = by_hand(THREE, off);
         act(&mut run, Action::Fire { server: s(2), timer: wavetank::raft::Timer::Election });
         crash(&mut run, 2);
@@ -426,8 +427,8 @@ fn a_candidacy_that_nobody_heard_of_may_be_lost_in_a_crash() {
         assert_eq!(server(&run, 2).node.voted_for(), Some(s(3)));
         broken(&run)
     };
-    assert_eq!(stand(&[]), []);
-    assert_eq!(stand(&[Rule::ReplyAfterFsync]), [Property::OneVote]);
+    assert_eq!(run_election(&[]), []);
+    assert_eq!(run_election(&[Rule::ReplyAfterFsync]), [Property::OneVote]);
 }
 
 // Order.

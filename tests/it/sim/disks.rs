@@ -279,9 +279,9 @@ fn where_the_disks_of_a_majority_are_slow_or_stall_no_leader_is_guaranteed() {
 
 #[test]
 fn that_the_disk_is_why_elections_fail_is_reported() {
-    let told = |change: fn(&mut SimOptions)| setup(change).options.warnings();
+    let error_text = |change: fn(&mut SimOptions)| setup(change).options.warnings();
     let slow = |us| move |options: &mut SimOptions| options.fsync = exactly(us);
-    assert_eq!(told(|_| {}), [] as [String; 0]);
+    assert_eq!(error_text(|_| {}), [] as [String; 0]);
     let warnings = setup(slow(60_000)).options.warnings();
     assert!(
         matches!(&warnings[..], [one] if one.contains("elections can fail because of the disk")),
@@ -289,7 +289,7 @@ fn that_the_disk_is_why_elections_fail_is_reported() {
     );
     let warnings = setup(slow(175_000)).options.warnings();
     assert!(matches!(&warnings[..], [_, two] if two.contains("(D3.8)")), "{warnings:?}");
-    let warnings = told(|options| (options.write_before_send, options.fsync) = (true, exactly(90_000)));
+    let warnings = error_text(|options| (options.write_before_send, options.fsync) = (true, exactly(90_000)));
     assert!(warnings.iter().any(|one| one.contains("depose a working leader")), "{warnings:?}");
     let options = SimOptions::default();
     assert_eq!(options.warnings_of_disk(exactly(60_000)), setup(slow(60_000)).options.warnings());

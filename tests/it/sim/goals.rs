@@ -24,9 +24,9 @@ impl StateSequence {
 
     /// Evaluates the goal in the last state, with a monitor that has seen all states.
     fn says(&self, goal: &Goal) -> bool {
-        let mut lookout = GoalMonitor::new(goal.clone());
+        let mut monitor = GoalMonitor::new(goal.clone());
         (1..=self.0.len())
-            .map(|upto| lookout.observe(&StatesSoFar(&self.0[..upto])))
+            .map(|upto| monitor.observe(&StatesSoFar(&self.0[..upto])))
             .last()
             .expect("there is a moment")
     }
@@ -83,14 +83,14 @@ fn error(text: &str) -> GoalParseError {
 /// Calls `each` for every example in the manual, with its goal, expected result and preceding states.
 fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
     let manual = include_str!("../../../docs/goals.md");
-    let (mut story, mut inside) = (StateSequence::default(), false);
+    let (mut states, mut inside) = (StateSequence::default(), false);
     for line in manual.lines() {
         match line {
-            "```goals" => (story, inside) = (StateSequence::default(), true),
+            "```goals" => (states, inside) = (StateSequence::default(), true),
             "```" => inside = false,
             _ if !inside => {}
             _ => match line.split_once(' ').expect("an example has several words") {
-                ("state" | "then", state) => story.then(state, Rules::ALL_ON),
+                ("state" | "then", state) => states.then(state, Rules::ALL_ON),
                 _ => {
                     let (text, answer) = line.rsplit_once(' ').expect("an example ends with its answer");
                     let answer = match answer {
@@ -98,7 +98,7 @@ fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
                         "no" => false,
                         other => panic!("‘{other}’ is no answer: {line}"),
                     };
-                    each(text.trim(), answer, &story);
+                    each(text.trim(), answer, &states);
                 }
             },
         }
@@ -109,9 +109,9 @@ fn manual(mut each: impl FnMut(&str, bool, &StateSequence)) {
 fn every_example_of_the_manual_says_what_the_manual_says() {
     let mut count = 0;
     let mut wrong = Vec::new();
-    manual(|text, answer, story| {
+    manual(|text, answer, states| {
         count += 1;
-        if story.says(&goal(text)) != answer {
+        if states.says(&goal(text)) != answer {
             wrong.push(format!("{text}: not {answer}"));
         }
     });
@@ -250,10 +250,10 @@ fn a_goal_says_what_it_has_to_remember_and_whether_it_distinguishes_servers() {
 
 #[test]
 fn what_is_remembered_of_one_value_is_not_remembered_of_another() {
-    let mut story = StateSequence::default();
-    story.then("S1:L1 1 / S2:F1 / S3:F1", Rules::ALL_ON);
-    story.then("S1:F2 / S2:L2 2 / S3:F1", Rules::ALL_ON);
-    story.then("S1:F2 / S2:F2 / S3:F2", Rules::ALL_ON);
+    let mut states = StateSequence::default();
+    states.then("S1:L1 1 / S2:F1 / S3:F1", Rules::ALL_ON);
+    states.then("S1:F2 / S2:L2 2 / S3:F1", Rules::ALL_ON);
+    states.then("S1:F2 / S2:F2 / S3:F2", Rules::ALL_ON);
     let table = [
         ("count(s: once(role(s) = leader)) = 2", true),
         ("any s: once(role(s) = leader) and s = S3", false),
@@ -267,11 +267,11 @@ fn what_is_remembered_of_one_value_is_not_remembered_of_another() {
         ("any i in 6..7: once(leaders + 4 = i)", false),
     ];
     for (text, answer) in table {
-        assert_eq!(story.says(&goal(text)), answer, "{text}");
+        assert_eq!(states.says(&goal(text)), answer, "{text}");
     }
     let forgetful = goal("once(role(S1) = leader)");
     assert!(
-        !forgetful.holds(&StatesSoFar(&story.0), GoalMemory::default()),
+        !forgetful.holds(&StatesSoFar(&states.0), GoalMemory::default()),
         "without its memory it knows the present"
     );
 }
@@ -279,9 +279,9 @@ fn what_is_remembered_of_one_value_is_not_remembered_of_another() {
 #[test]
 fn who_can_win_is_decided_by_the_rules_in_force() {
     let says = |state: &str, text: &str, off: &[Rule]| {
-        let mut story = StateSequence::default();
-        story.then(state, Rules::without(off));
-        story.says(&goal(text))
+        let mut states = StateSequence::default();
+        states.then(state, Rules::without(off));
+        states.says(&goal(text))
     };
     let lesson = "S1:x4 1122224 / S2 1113 / S3 11222 / S4 1 / S5 112222";
     assert!(says(lesson, "all s: canWin(s) implies s = S2 or s = S5", &[]));

@@ -177,7 +177,7 @@ fn any_order(history: &ClientHistory) -> bool {
     }
     fn fits(answer: &OperationResult, output: &KvOutput) -> bool {
         match answer {
-            OperationResult::Output(told) => told == output,
+            OperationResult::Output(observed) => observed == output,
             OperationResult::Mismatch => matches!(output, KvOutput::Cas { swapped: false, .. }),
         }
     }

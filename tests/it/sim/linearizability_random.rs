@@ -38,7 +38,7 @@ fn carried_out(operation: &HistoryOperation, value: &StoredValue) -> Option<Stor
     };
     let right = match operation.done.as_ref().map(|done| &done.answer) {
         None => true,
-        Some(OperationResult::Output(told)) => *told == output,
+        Some(OperationResult::Output(returned)) => *returned == output,
         Some(OperationResult::Mismatch) => matches!(output, KvOutput::Cas { swapped: false, .. }),
     };
     right.then_some(after)

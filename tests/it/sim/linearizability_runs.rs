@@ -66,14 +66,14 @@ fn without_a_session_what_is_asked_again_may_take_effect_twice() {
 
 #[test]
 fn with_a_session_it_takes_effect_once_or_the_property_is_violated() {
-    for (rule_is_on, told) in [(true, "1"), (false, "2")] {
+    for (rule_is_on, expected) in [(true, "1"), (false, "2")] {
         let mut setup = Setup::new(3, 1);
         setup.options.sessions = true;
         let setup = if rule_is_on { setup } else { without(&setup, &[Rule::Sessions]) };
         let mut run = state_with(&setup, LED);
         assert_eq!(ask(&mut run, put("y", "1")), RequestOutcome::Done(KvOutput::Done));
         ask_and_lose_the_answer(&mut run, increment());
-        assert_eq!(outcome(&run), Some(value(told)));
+        assert_eq!(outcome(&run), Some(value(expected)));
         assert_eq!(broken(&run).contains(&Property::Linearizability), !rule_is_on, "{:?}", run.violations());
     }
 }

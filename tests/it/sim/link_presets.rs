@@ -176,10 +176,10 @@ fn the_event_says_which_links_are_left_and_the_term_history_knows_the_cuts() {
     let id = timeline.act(Action::LinkPreset { preset: LinkPreset::OneWay }).unwrap();
     let run = timeline.run();
     let event = run.event(id).unwrap();
-    let told = sentence(event, TraceContext::of(run)).to_string();
+    let text = sentence(event, TraceContext::of(run)).to_string();
     assert!(
-        told.starts_with("Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3"),
-        "{told}"
+        text.starts_with("Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3"),
+        "{text}"
     );
     assert_eq!(event.cuts.as_deref(), Some(run.world().network().cuts()));
     assert_eq!(

@@ -45,31 +45,31 @@ fn with_options(rule: Rule, change: impl Fn(&mut SimOptions)) -> Run {
 
 #[test]
 fn timeouts_that_are_all_the_same_elect_nobody() {
-    let told = falls(Rule::RandomisedTimeouts);
+    let text = falls(Rule::RandomisedTimeouts);
     assert!(
-        told.contains(
+        text.contains(
             "nothing has prevented S1, S2 and S3 from electing a stable leader, yet the term keeps rising"
         ),
-        "{told}"
+        "{text}"
     );
 }
 
 #[test]
 fn the_timer_rules() {
     assert!(falls(Rule::VoteTimerOnlyOnGrant).contains("the term keeps rising"));
-    let told = falls(Rule::AppendTimerOnlyCurrent);
+    let text = falls(Rule::AppendTimerOnlyCurrent);
     assert!(
-        told.contains("S2 and S3 from electing a leader, yet there is no working leader in term 3"),
-        "{told}"
+        text.contains("S2 and S3 from electing a leader, yet there is no working leader in term 3"),
+        "{text}"
     );
 }
 
 #[test]
 fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_it_nothing_is_guaranteed() {
-    let told = falls(Rule::PreVote);
+    let text = falls(Rule::PreVote);
     assert!(
-        told.contains("prevented S1 and S2 from electing a stable leader, yet the term keeps rising"),
-        "{told}"
+        text.contains("prevented S1 and S2 from electing a stable leader, yet the term keeps rising"),
+        "{text}"
     );
     let run = with_options(Rule::PreVote, |options| options.pre_vote = false);
     assert!(term(&run, 1).0 > 50, "one election follows the other");
@@ -78,10 +78,10 @@ fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_i
 
 #[test]
 fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is_guaranteed() {
-    let told = falls(Rule::CheckQuorum);
+    let text = falls(Rule::CheckQuorum);
     assert!(
-        told.contains("S2 and S3 from electing a leader, yet there is no working leader in term 2"),
-        "{told}"
+        text.contains("S2 and S3 from electing a leader, yet there is no working leader in term 2"),
+        "{text}"
     );
     let run = with_options(Rule::CheckQuorum, |options| options.check_quorum = false);
     assert!(server(&run, 1).node.is_leader() && commit(&run, 2) == 0, "nothing goes on");
@@ -90,10 +90,10 @@ fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is
 
 #[test]
 fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_guaranteed() {
-    let told = falls(Rule::Stickiness);
+    let text = falls(Rule::Stickiness);
     assert!(
-        told.contains("S1, S2 and S3 from electing a stable leader, yet the term keeps rising"),
-        "{told}"
+        text.contains("S1, S2 and S3 from electing a stable leader, yet the term keeps rising"),
+        "{text}"
     );
     let run = with_options(Rule::Stickiness, |options| options.stickiness = false);
     assert!(term(&run, 1).0 > 50, "one election follows the other");
@@ -353,8 +353,8 @@ fn what_is_wrong_outside_of_a_majority_is_not_in_its_way_if_it_cannot_be_heard_t
         let run = five(ignoring, script);
         assert_eq!(run.checker().healthy_majority().unwrap_or(ServerSet::EMPTY), set(promised), "{what}");
         assert_eq!(liveness(&run).is_some(), violated, "{what}: {:?}", run.violations());
-        let told = liveness(&run).map_or(String::new(), |violation| violation.sentence.to_string());
-        assert!(!violated || told.contains("prevented S1, S2 and S3"), "{what}: {told}");
+        let text = liveness(&run).map_or(String::new(), |violation| violation.sentence.to_string());
+        assert!(!violated || text.contains("prevented S1, S2 and S3"), "{what}: {text}");
     }
 }
 

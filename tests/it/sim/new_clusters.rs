@@ -35,8 +35,8 @@ fn only_the_first_leader_needs_every_vote_and_waiting_for_it_violates_nothing() 
 fn explanations_say_why_a_majority_is_not_enough() {
     let run = waiting(1000);
     let scene = TraceContext::of(&run);
-    let told: String = scene.trace.iter().map(|event| sentence(event, scene).text.to_string()).collect();
-    assert!(told.contains("needs every vote") && !told.contains("majority"), "{told}");
+    let text: String = scene.trace.iter().map(|event| sentence(event, scene).text.to_string()).collect();
+    assert!(text.contains("needs every vote") && !text.contains("majority"), "{text}");
     let why = forecast_election(run.world(), s(1)).unwrap().why_not().unwrap().to_string();
     assert!(why.ends_with("a candidate whose log is empty needs every vote"), "{why}");
 }

@@ -21,14 +21,14 @@ fn every(fault: ScheduledFault, every_us: u64, for_us: Option<u64>) -> Action {
 
 /// Returns the time and description of each scheduled action since an event. `!` marks a refused one.
 fn done(run: &Run, since: EventId) -> Vec<(u64, String)> {
-    let told = |event: &Arc<Event>| match &event.what {
+    let describe = |event: &Arc<Event>| match &event.what {
         EventKind::Acted { action, refused } if event.is_scheduled() => {
             let mark = if refused.is_some() { "!" } else { "" };
             Some((event.at_us, format!("{}{mark}", serde_json::to_value(action).unwrap())))
         }
         _ => None,
     };
-    run.events().iter().filter(|event| event.id >= since).filter_map(told).collect()
+    run.events().iter().filter(|event| event.id >= since).filter_map(describe).collect()
 }
 
 fn times(run: &Run, since: EventId) -> Vec<u64> {
@@ -202,8 +202,8 @@ fn each_thing_that_is_set_and_done_is_described() {
     );
     run.run_until(260_000);
     let event = run.events().iter().find(|event| event.is_scheduled()).unwrap();
-    let told = sentence(event, TraceContext::of(&run)).to_string();
-    assert!(told.starts_with("A schedule cuts links in the pattern ‘one way’"), "{told}");
+    let text = sentence(event, TraceContext::of(&run)).to_string();
+    assert!(text.starts_with("A schedule cuts links in the pattern ‘one way’"), "{text}");
 }
 
 #[test]

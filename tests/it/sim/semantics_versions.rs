@@ -46,8 +46,8 @@ fn opened(document: &RunDocument, to: SeekTarget) -> Timeline {
     timeline
 }
 
-fn differs(standing: ReplayStatus) -> Divergence {
-    match standing {
+fn differs(status: ReplayStatus) -> Divergence {
+    match status {
         ReplayStatus::Differs(differs) => differs,
         other => panic!("{other:?}"),
     }
@@ -120,8 +120,8 @@ fn a_run_that_is_shorter_here_differs_as_well() {
     let Divergence { same_until, by: found } = differs(timeline.branch().replay_status());
     assert_eq!((found.events, found.at_us), (by, 30_000_000));
     assert!(same_until.events > 0 && same_until.events < by);
-    let standing = document.branches[0].replay_status().expect("it makes a run");
-    assert_eq!(differs(standing), Divergence { same_until, by: found });
+    let status = document.branches[0].replay_status().expect("it makes a run");
+    assert_eq!(differs(status), Divergence { same_until, by: found });
 }
 
 /// One way to continue a run.
@@ -185,13 +185,13 @@ fn a_recording_without_digests_is_not_reported_to_run_as_it_did() {
 
 #[test]
 fn the_replay_status_is_the_same_without_a_timeline() {
-    let standing = |document: &RunDocument| document.branches[0].replay_status().expect("it makes a run");
-    assert_eq!(standing(&earlier()), ReplayStatus::Own);
-    assert_eq!(standing(&made_here()), ReplayStatus::Own);
-    assert_eq!(standing(&different()), opened(&different(), SeekTarget::End).branch().replay_status());
+    let status = |document: &RunDocument| document.branches[0].replay_status().expect("it makes a run");
+    assert_eq!(status(&earlier()), ReplayStatus::Own);
+    assert_eq!(status(&made_here()), ReplayStatus::Own);
+    assert_eq!(status(&different()), opened(&different(), SeekTarget::End).branch().replay_status());
     let mut cut_short = different();
     cut_short.branches[0].marks.truncate(1);
-    assert_eq!(standing(&cut_short), ReplayStatus::Own, "after the last digest nobody can tell");
+    assert_eq!(status(&cut_short), ReplayStatus::Own, "after the last digest nobody can tell");
 }
 
 #[test]
@@ -212,8 +212,8 @@ fn what_a_run_records_of_itself_is_of_the_semantics_by_which_it_ran() {
     let timeline = opened(&different(), SeekTarget::End);
     assert_eq!(timeline.run().recording().semantics, SEMANTICS);
     let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).expect("it makes a run");
-    let told = timeline.add(&recording, "Told here", Vec::new()).expect("it makes a run");
-    let told = timeline.find_branch(told).expect("it is there");
-    assert_eq!((told.recording().semantics, told.replay_status()), (SEMANTICS, ReplayStatus::Own));
-    assert_eq!(told.recording().end, RunTimestamp { at_us: 30_000_000, ..recording.end });
+    let added_id = timeline.add(&recording, "Told here", Vec::new()).expect("it makes a run");
+    let added = timeline.find_branch(added_id).expect("it is there");
+    assert_eq!((added.recording().semantics, added.replay_status()), (SEMANTICS, ReplayStatus::Own));
+    assert_eq!(added.recording().end, RunTimestamp { at_us: 30_000_000, ..recording.end });
 }

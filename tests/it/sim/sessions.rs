@@ -218,7 +218,7 @@ fn a_command_without_a_session_is_refused_and_asked_again_in_a_new_one() {
     assert_eq!(ask(&mut run, increment()), number(2), "it was asked once only, so it can be asked anew");
     let refused = count(&run, |what| {
         let answer = ClientReply::Done(KvOutput::NoSession);
-        matches!(what, EventKind::Delivered { content: PacketContent::Response { answer: told, .. }, .. } if *told == answer)
+        matches!(what, EventKind::Delivered { content: PacketContent::Response { answer: returned, .. }, .. } if *returned == answer)
     });
     assert_eq!(refused, 1);
     assert_eq!(total(&mut run), "2");

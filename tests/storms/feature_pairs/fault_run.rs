@@ -54,8 +54,8 @@ impl StepSchedule {
 }
 
 /// Simulates and checks one run of a combination.
-pub fn run_combination(cell: FeatureCombination, storm: u64) -> CombinationRunResult {
-    let dice = &mut PortableRng::of(cell, storm);
+pub fn run_combination(cell: FeatureCombination, run_number: u64) -> CombinationRunResult {
+    let dice = &mut PortableRng::of(cell, run_number);
     let (mut early, mut late) = options(cell, dice);
     let servers = dice.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 7]);
     // Some runs have no writes, so that a leader may lack an entry of its own term.
@@ -99,7 +99,7 @@ pub fn run_combination(cell: FeatureCombination, storm: u64) -> CombinationRunRe
     let wrong = watcher.wrong().map(|wrong| {
         let mut recording = Recording::new(setup, StartState::Empty);
         (recording.actions, recording.end) = (actions, moment(&world));
-        format!("{wrong}\n    {}", save_recording(cell, storm, &recording))
+        format!("{wrong}\n    {}", save_recording(cell, run_number, &recording))
     });
     CombinationRunResult { held: watcher.held(), wrong }
 }
@@ -144,11 +144,11 @@ fn agenda(cell: FeatureCombination, late: SimOptions, end_us: u64, dice: &mut Po
 }
 
 /// Saves the recording of a failed run, and returns a text with its path.
-fn save_recording(cell: FeatureCombination, storm: u64, recording: &Recording) -> String {
+fn save_recording(cell: FeatureCombination, run_number: u64, recording: &Recording) -> String {
     let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
     let name: String = cell.to_string().replace(" × ", "-").chars().map(plain).collect();
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/seams");
-    let file = folder.join(format!("{name}-{storm}.json"));
+    let file = folder.join(format!("{name}-{run_number}.json"));
     match std::fs::create_dir_all(&folder).and_then(|()| std::fs::write(&file, recording.to_json())) {
         Ok(()) => format!("the recording: {}", file.display()),
         Err(why) => format!("the recording could not be written: {why}"),

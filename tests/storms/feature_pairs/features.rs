@@ -15,10 +15,10 @@ pub struct PortableRng(Xoshiro256PlusPlus);
 impl PortableRng {
     /// Seeds a generator from a combination's name and a run's number, so that adding combinations changes no
     /// other run.
-    pub fn of(cell: FeatureCombination, storm: u64) -> PortableRng {
+    pub fn of(cell: FeatureCombination, run_number: u64) -> PortableRng {
         let mut digest = Digest::default();
         digest.bytes(cell.to_string().as_bytes());
-        digest.word(storm);
+        digest.word(run_number);
         PortableRng(Xoshiro256PlusPlus::seed_from_u64(digest.0))
     }
 

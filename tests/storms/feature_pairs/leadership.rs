@@ -71,11 +71,11 @@ impl LeaderStabilityCheck {
         for (&id, reign) in &mut self.reigns {
             LeaderStabilityCheck::keep(id, reign, self.kept_since_us, sight);
         }
-        let told = self.ended(sight);
+        let failure = self.ended(sight);
         self.hear(event);
         self.note_change(sight);
         let empty = self.without_entry(sight);
-        told.or_else(|| self.unheard(sight)).or(empty)
+        failure.or_else(|| self.unheard(sight)).or(empty)
     }
 
     /// Checks whether the conditions under which this leader must stay still held before the event.

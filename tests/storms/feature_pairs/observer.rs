@@ -235,7 +235,7 @@ impl WorldObserver for CombinationObserver {
             .find(counts)
             .map(|it| format!("{:?}: {}", it.property, it.sentence));
         if self.wrong.is_none() {
-            self.wrong = wrong.or(lamp).map(|told| format!("at {} ms: {told}", event.at_us / 1000));
+            self.wrong = wrong.or(lamp).map(|failure| format!("at {} ms: {failure}", event.at_us / 1000));
         }
     }
 }

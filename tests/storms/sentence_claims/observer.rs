@@ -80,23 +80,23 @@ impl WorldObserver for ClaimObserver {
         }
         self.trace.push_back(Arc::clone(&event));
         let scene = TraceContext { servers: world.servers().len() as u8, trace: &self.trace };
-        let said = sentence(&event, scene);
+        let event_sentence = sentence(&event, scene);
         let stale = event.server.map(|id| self.stale_now(world, &event, id)).unwrap_or_default();
-        let text = said.text.to_string();
+        let text = event_sentence.text.to_string();
         let moment = ClaimContext { world, event: &event, before: &self.servers, stale, text: &text };
-        let found = said
+        let found = event_sentence
             .claims
             .iter()
             .filter_map(|claim| verify_claim(&moment, claim).err().map(|why| format!("{claim:?}: {why}")));
         let found = found
-            .chain(unmentioned_changes(&moment, &said.claims))
-            .chain(wrong_commands(&moment, &said.text));
-        let skipped = is_routine(&event) && is_key_event(&said);
+            .chain(unmentioned_changes(&moment, &event_sentence.claims))
+            .chain(wrong_commands(&moment, &event_sentence.text));
+        let skipped = is_routine(&event) && is_key_event(&event_sentence);
         let found = found.chain(skipped.then(|| "it matters, but is skipped as routine".into()));
         let found: Vec<String> =
             found.map(|why| format!("event {}: {}\n    {why}", event.id.0, text)).collect();
         self.wrong.extend(found);
-        self.claims += said.claims.len() as u64;
+        self.claims += event_sentence.claims.len() as u64;
         self.judge_leader(world, &event);
         self.remember(world, &event, stale);
     }

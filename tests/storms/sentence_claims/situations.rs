@@ -58,7 +58,7 @@ fn is_true(run: &Run, found: ClusterProblem, text: &str) -> bool {
     let progress = |run: &Run| (run.checker().committed(), run.checker().leaders().count());
     let stands_still = || stays(run, |later| progress(later) == progress(run));
     match found {
-        ClusterProblem::TooFewRunning { running: said } => said == running(world) && stands_still(),
+        ClusterProblem::TooFewRunning { running: claimed } => claimed == running(world) && stands_still(),
         ClusterProblem::NoMajorityConnected => stands_still(),
         ClusterProblem::StuckWrite { leader, index, reached } => {
             let has_it = node(leader).log().get(index).is_some();

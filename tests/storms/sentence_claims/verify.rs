@@ -169,12 +169,12 @@ pub fn verify_claim(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult
         SentenceClaim::Configuration { server, configuration, committed } => {
             let (before, after) = moment.both(server)?;
             let place = after.log().configuration_index();
-            let news = if committed {
+            let is_new = if committed {
                 place > before.commit() && place <= after.commit()
             } else {
                 before.configuration() != after.configuration()
             };
-            ensure(*after.configuration() == configuration && news, || {
+            ensure(*after.configuration() == configuration && is_new, || {
                 format!("{} at {place}", after.configuration())
             })
         }
@@ -209,16 +209,16 @@ pub fn verify_claim(moment: &ClaimContext, claim: &SentenceClaim) -> ClaimResult
 }
 
 /// Commands that a sentence gives for entries, and that the server's log did not hold there before the event.
-pub fn wrong_commands(moment: &ClaimContext, said: &LocalizedText) -> Vec<String> {
-    let arg = |wanted: &str| said.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
-    if !["event-command-at", "event-discards-command"].contains(&said.name()) {
-        let inner = said.args().iter().flat_map(|(_, arg)| match arg {
+pub fn wrong_commands(moment: &ClaimContext, text: &LocalizedText) -> Vec<String> {
+    let arg = |wanted: &str| text.args().iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
+    if !["event-command-at", "event-discards-command"].contains(&text.name()) {
+        let inner = text.args().iter().flat_map(|(_, arg)| match arg {
             TextArgument::All(all) => all.as_slice(),
             one => std::slice::from_ref(one),
         });
         let inner =
-            inner.filter_map(|arg| if let TextArgument::Said(said) = arg { Some(said) } else { None });
-        return inner.flat_map(|said| wrong_commands(moment, said)).collect();
+            inner.filter_map(|arg| if let TextArgument::Said(text) = arg { Some(text) } else { None });
+        return inner.flat_map(|text| wrong_commands(moment, text)).collect();
     }
     let index = Index(arg("index").unwrap().to_string().replace(',', "").parse().unwrap());
     let entry = moment.before[&moment.event.server.unwrap()].node.log().get(index);
@@ -329,9 +329,9 @@ fn vote(
     candidate: ServerId,
     answer: (Term, bool, bool),
 ) -> ClaimResult {
-    let said = moment.messages_from(voter);
+    let sent = moment.messages_from(voter);
     let answers =
-        said.iter().filter(|message| message.to == candidate).filter_map(|message| match message.body {
+        sent.iter().filter(|message| message.to == candidate).filter_map(|message| match message.body {
             MessageBody::RequestVoteReply { asked, granted } => Some((asked, granted, false)),
             MessageBody::PreVoteReply { asked, granted } => Some((asked, granted, true)),
             _ => None,
@@ -507,8 +507,9 @@ pub fn unmentioned_changes(moment: &ClaimContext, claims: &[SentenceClaim]) -> V
     if before.role != after.role && !says(|claim| matches!(claim, SentenceClaim::Role { .. })) {
         lacking.push(format!("{server} is {:?} now, and nothing says so", after.role));
     }
-    let told = matches!(moment.event.what, EventKind::Delivered { .. } | EventKind::Synced { .. });
-    if told
+    let is_delivery_or_sync =
+        matches!(moment.event.what, EventKind::Delivered { .. } | EventKind::Synced { .. });
+    if is_delivery_or_sync
         && before.commit < after.commit
         && !installed
         && !says(|claim| matches!(claim, SentenceClaim::Commit { .. }))

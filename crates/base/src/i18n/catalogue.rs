@@ -248,9 +248,9 @@ fn find_closing_brace(text: &str) -> usize {
     text.len()
 }
 
-fn argument_of<'a>(name: &str, said: &'a LocalizedText) -> Option<&'a TextArgument> {
+fn argument_of<'a>(name: &str, text: &'a LocalizedText) -> Option<&'a TextArgument> {
     let name = name.strip_prefix('$')?;
-    said.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
+    text.args().iter().find(|(other, _)| *other == name).map(|(_, argument)| argument)
 }
 
 /// Selects the variant that equals the argument, or else that of a number's plural category, or else the
@@ -342,11 +342,11 @@ mod tests {
     #[test]
     fn variants_are_chosen_by_text_by_number_and_by_plural() {
         let text = "{ $n ->\n    [0] none\n    [one] one { $what }\n   *[other] { $n } { $what }s\n}.";
-        let said = |n: u64| plain(text, &[("n", n.into()), ("what", "vote".into())]);
-        assert_eq!([0, 1, 2].map(said), ["none.", "one vote.", "2 votes."]);
+        let render = |n: u64| plain(text, &[("n", n.into()), ("what", "vote".into())]);
+        assert_eq!([0, 1, 2].map(render), ["none.", "one vote.", "2 votes."]);
         let nested = "{ $a ->\n  [yes] { $b ->\n    [yes] both\n   *[no] one\n  }\n *[no] none\n}";
-        let said = |a: bool, b: bool| plain(nested, &[("a", a.into()), ("b", b.into())]);
-        assert_eq!([said(true, true), said(true, false), said(false, true)], ["both", "one", "none"]);
+        let render = |a: bool, b: bool| plain(nested, &[("a", a.into()), ("b", b.into())]);
+        assert_eq!([render(true, true), render(true, false), render(false, true)], ["both", "one", "none"]);
     }
 
     #[test]

@@ -44,7 +44,7 @@ impl Serialize for LocalizedText {
 }
 
 impl From<LocalizedText> for String {
-    fn from(said: LocalizedText) -> String {
-        said.to_string()
+    fn from(text: LocalizedText) -> String {
+        text.to_string()
     }
 }

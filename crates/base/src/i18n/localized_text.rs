@@ -58,7 +58,7 @@ impl TextArgument {
     fn each_name(&self, see: &mut dyn FnMut(&str)) {
         match self {
             TextArgument::Name(name) => see(name),
-            TextArgument::Said(said) => said.each_name(see),
+            TextArgument::Said(text) => text.each_name(see),
             TextArgument::All(all) => all.iter().for_each(|arg| arg.each_name(see)),
             TextArgument::Number(_) | TextArgument::Time(_) | TextArgument::Moment(_) => {}
         }
@@ -78,8 +78,8 @@ impl From<&str> for TextArgument {
 }
 
 impl From<LocalizedText> for TextArgument {
-    fn from(said: LocalizedText) -> TextArgument {
-        TextArgument::Said(said)
+    fn from(text: LocalizedText) -> TextArgument {
+        TextArgument::Said(text)
     }
 }
 
@@ -122,9 +122,9 @@ macro_rules! say {
     (@arg $key:ident $value:expr) => { $crate::i18n::TextArgument::from($value) };
     ($name:literal $(, $key:ident $(= $value:expr)?)* $(,)?) => {{
         #[allow(unused_mut)]
-        let mut said = $crate::i18n::LocalizedText::new($name);
-        $(said.set(stringify!($key), $crate::i18n::say!(@arg $key $($value)?));)*
-        said
+        let mut text = $crate::i18n::LocalizedText::new($name);
+        $(text.set(stringify!($key), $crate::i18n::say!(@arg $key $($value)?));)*
+        text
     }};
 }
 

@@ -220,8 +220,8 @@ fn describe_membership_change(
     event: &Event,
     change: &ConfigChange,
 ) -> SentenceBuilder {
-    let (Some(brief), Some(leader)) = (&event.change, event.server) else { return done.cite("§6") };
-    let (before, after) = (*brief.before, *brief.after);
+    let (Some(summary), Some(leader)) = (&event.change, event.server) else { return done.cite("§6") };
+    let (before, after) = (*summary.before, *summary.after);
     let index = after.last_index;
     if before.last_index == index {
         let text = match change {

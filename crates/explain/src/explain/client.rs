@@ -116,10 +116,10 @@ fn describe_request_at_leader(
 }
 
 /// Describes the arrival of a follower's ReadIndex request (D6.4).
-pub(super) fn describe_read_index_request(event: &Event, said: &Message) -> SentenceBuilder {
+pub(super) fn describe_read_index_request(event: &Event, message: &Message) -> SentenceBuilder {
     let (before, now) = change_of(event);
-    let how = if now.role != RoleName::Leader || now.term != said.term {
-        let deposed = before.role != now.role && said.term > before.term;
+    let how = if now.role != RoleName::Leader || now.term != message.term {
+        let deposed = before.role != now.role && message.term > before.term;
         if deposed { "deposed" } else { "notLeader" }
     } else if find_refused(event, Rule::ReadAfterOwnTermCommit).is_some() {
         "waits"
@@ -127,7 +127,7 @@ pub(super) fn describe_read_index_request(event: &Event, said: &Message) -> Sent
         "noted"
     };
 
-    let (leader, follower, term, commit) = (said.to, said.from, said.term, now.commit);
+    let (leader, follower, term, commit) = (message.to, message.from, message.term, now.commit);
     let text = say!("deed-index-asked", how, follower, leader, term, commit);
     draft(EventCategory::Client, &["D6.4"], text).at_index(now.commit).claim(role_change(event))
 }
@@ -135,11 +135,11 @@ pub(super) fn describe_read_index_request(event: &Event, said: &Message) -> Sent
 /// Describes the arrival of the leader's reply to a ReadIndex request (D6.4).
 pub(super) fn describe_read_index_reply(
     event: &Event,
-    said: &Message,
+    message: &Message,
     asked: Term,
     index: Option<Index>,
 ) -> SentenceBuilder {
-    if let Some(draft) = describe_higher_term(event, said) {
+    if let Some(draft) = describe_higher_term(event, message) {
         return draft;
     }
 
@@ -152,7 +152,7 @@ pub(super) fn describe_read_index_reply(
         None => "none",
     };
 
-    let (leader, follower, applied) = (said.from, said.to, now.applied);
+    let (leader, follower, applied) = (message.from, message.to, now.applied);
     let index = index.unwrap_or_default();
     let text = say!("deed-index-came", how, leader, follower, index, applied, term = asked);
     draft(EventCategory::Client, &["D6.4"], text)

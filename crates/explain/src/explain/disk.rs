@@ -105,12 +105,12 @@ fn describe_write(event: &Event, id: ServerId, scene: TraceContext) -> (TextArgu
     let other = || (say!("event-write-some").into(), DiskWriteKind::Other);
     let Some((cause, change)) = write_cause(event, scene) else { return other() };
     let now = *change.after;
-    if let EventKind::Delivered { content: PacketContent::Raft(said), .. } = &cause.what
-        && let MessageBody::InstallSnapshot { last_index: upto, .. } = said.body
+    if let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &cause.what
+        && let MessageBody::InstallSnapshot { last_index: upto, .. } = message.body
         && find_guard(cause, Rule::SnapshotKeepsSuffix).is_some()
     {
         return (
-            say!("event-write-snapshot", from = said.from, upto).into(),
+            say!("event-write-snapshot", from = message.from, upto).into(),
             DiskWriteKind::Snapshot { upto },
         );
     }

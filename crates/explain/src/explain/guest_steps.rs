@@ -34,9 +34,9 @@ fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
 
     let (ServerSummary { role, term, voted_for, last_index, commit, paused, .. }, before) =
         (*change.after, *change.before);
-    let mut add = |news: EventCategory, does| {
+    let mut add = |category: EventCategory, does| {
         text = say!("event-more", first = text.clone(), next = say!("event-does-too", does));
-        kind = news;
+        kind = category;
     };
 
     // A `Role` claim makes this a key event. The cause is inferred from the transitions of Figure 4.
@@ -64,7 +64,7 @@ fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
     }
 
     let from = change.log_from.unwrap_or(Index(u64::MAX));
-    for (deed, news, from, to) in [
+    for (deed, category, from, to) in [
         ("deletes", EventCategory::Replication, from, before.last_index),
         ("appends", EventCategory::Replication, from, last_index),
         ("commits", EventCategory::Commit, before.commit.next(), commit),
@@ -72,7 +72,7 @@ fn describe_changes(event: &Event) -> Option<SentenceBuilder> {
         // All that is known of a black box's log is what it applies.
         if from <= to && (!is_black_box || deed == "appends") {
             let deed = if is_black_box { "applies" } else { deed };
-            add(news, say!("event-guest-entries", deed, entries = entries(from, to)));
+            add(category, say!("event-guest-entries", deed, entries = entries(from, to)));
         }
     }
     if paused {

@@ -60,13 +60,13 @@ fn refused_vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
 #[must_use]
 pub fn headline(run: &Run, since: EventId) -> LatestHeadline {
     let events = run.events().iter().rev().take_while(|event| event.id >= since);
-    for (told, event) in events.filter(|event| !is_routine(event)).enumerate() {
-        if told == DESCRIBED_MAX {
+    for (described_count, event) in events.filter(|event| !is_routine(event)).enumerate() {
+        if described_count == DESCRIBED_MAX {
             return LatestHeadline::Unknown;
         }
-        let said = sentence(event, TraceContext::of(run));
-        if is_headline(event, &said, run) {
-            return LatestHeadline::Found(said);
+        let event_sentence = sentence(event, TraceContext::of(run));
+        if is_headline(event, &event_sentence, run) {
+            return LatestHeadline::Found(event_sentence);
         }
     }
 
@@ -102,8 +102,8 @@ pub fn is_key_event(sentence: &EventSentence) -> bool {
 #[must_use]
 pub fn is_headline(event: &Event, sentence: &EventSentence, run: &Run) -> bool {
     let is_late = |claim: &SentenceClaim| matches!(claim, SentenceClaim::Vote { asked, .. } if run.checker().leader_of(*asked).is_some());
-    let mut news = sentence.claims.iter().filter(|claim| is_notable(claim)).peekable();
-    let only_late_refusal = news.peek().is_some() && news.all(is_late);
+    let mut key_claims = sentence.claims.iter().filter(|claim| is_notable(claim)).peekable();
+    let only_late_refusal = key_claims.peek().is_some() && key_claims.all(is_late);
     is_key_event(sentence) && !only_late_refusal && !abandons_candidacy(event) && !confirms_write(event)
 }
 

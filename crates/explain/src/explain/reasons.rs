@@ -77,7 +77,7 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
         return say!("why-old-term", index, voters, entry_term, leader, term, on).into();
     }
 
-    let mut said = vec![
+    let mut parts = vec![
         say!("why-not-stored", known = !have.is_empty(), leader, index, servers = have),
         describe_needed_acks(
             configuration,
@@ -86,13 +86,13 @@ pub fn why_not_committed(world: &World, index: Index) -> String {
     ];
     let learners = have.minus(voters).and(configuration.learners);
     if !learners.is_empty() && world.rules().is_on(Rule::LearnersNotCounted) {
-        said.push(say!("why-learners", learners));
+        parts.push(say!("why-learners", learners));
     }
     if !configuration.all_voters().contains(leader) && world.rules().is_on(Rule::LeaderOutsideNotCounted) {
-        said.push(say!("why-leader-outside", leader));
+        parts.push(say!("why-leader-outside", leader));
     }
 
-    let sentences = said.into_iter().reduce(|first, next| say!("why-more", first, next));
+    let sentences = parts.into_iter().reduce(|first, next| say!("why-more", first, next));
     sentences.map(String::from).unwrap_or_default()
 }
 

@@ -6,8 +6,8 @@ use crate::timeline::{Divergence, ReplayStatus, RunPosition, SEMANTICS};
 /// Describes where and why a run recorded with semantics version `made_by` diverges on replay, or that this
 /// cannot be checked. `None` if no divergence is known.
 #[must_use]
-pub fn describe_replay_status(standing: ReplayStatus, made_by: u32) -> Option<String> {
-    let said = match standing {
+pub fn describe_replay_status(status: ReplayStatus, made_by: u32) -> Option<String> {
+    let text = match status {
         ReplayStatus::Own | ReplayStatus::Open | ReplayStatus::GoneOn => return None,
         ReplayStatus::Unmarked => say!("event-run-unmarked", made_by, semantics = SEMANTICS),
         ReplayStatus::Differs(Divergence { same_until, by }) => {
@@ -22,5 +22,5 @@ pub fn describe_replay_status(standing: ReplayStatus, made_by: u32) -> Option<St
             say!("event-run-differs", place, earlier, made_by, semantics = SEMANTICS)
         }
     };
-    Some(said.to_string())
+    Some(text.to_string())
 }

@@ -153,9 +153,13 @@ fn add_client_responses(
             draft.add_effect("D6.4.1", text, claims);
         }
     } else if before.transferring.is_some() {
-        let told = those(&[None]);
-        if !told.is_empty() {
-            draft.add_effect("D3.10", say!("event-turns-waiting-away", server, clients = all(told)), []);
+        let turned_away = those(&[None]);
+        if !turned_away.is_empty() {
+            draft.add_effect(
+                "D3.10",
+                say!("event-turns-waiting-away", server, clients = all(turned_away)),
+                [],
+            );
         }
     }
 }

@@ -18,11 +18,11 @@ pub(crate) fn written_entry(event: &Event, index: Index) -> Option<(Term, Option
         return None;
     }
 
-    let said = match &event.what {
+    let delivered = match &event.what {
         EventKind::Delivered { content, .. } => Some(content),
         _ => None,
     };
-    if let Some(PacketContent::Raft(message)) = said
+    if let Some(PacketContent::Raft(message)) = delivered
         && let MessageBody::AppendEntries { prev_index, entries, .. } = &message.body
     {
         let at = index.0.checked_sub(prev_index.0 + 1)?;
@@ -30,7 +30,7 @@ pub(crate) fn written_entry(event: &Event, index: Index) -> Option<(Term, Option
         return Some((entry.term, op_of(&entry.payload)));
     }
 
-    let op = match (said, &event.what) {
+    let op = match (delivered, &event.what) {
         (Some(PacketContent::Request { op, .. }), _) => Some(op.clone()),
         (_, EventKind::Acted { action: Action::Propose { op, .. }, .. }) => Some(op.clone()),
         _ => None,

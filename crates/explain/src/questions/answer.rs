@@ -46,11 +46,11 @@ impl DemonstrationRun {
         let scene = TraceContext::of(run);
         let mut marks: Vec<Caption> = Vec::new();
         for event in run.events().iter().filter(|event| event.id.0 >= from) {
-            let said = sentence(event, scene);
-            if is_key_event(&said) {
+            let event_sentence = sentence(event, scene);
+            if is_key_event(&event_sentence) {
                 marks.push(Caption {
                     until: event.id.0 + 1,
-                    text: format!("{}{}", said.text, say!("full-stop")),
+                    text: format!("{}{}", event_sentence.text, say!("full-stop")),
                 });
             }
         }

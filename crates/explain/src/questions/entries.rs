@@ -167,21 +167,22 @@ pub fn entry_history(run: &Run, index: Index, term: Term) -> EntryHistory {
 }
 
 fn collect_history(view: QuestionContext, index: Index, term: Term) -> EntryHistory {
-    let mut story = EntryHistory::default();
+    let mut history = EntryHistory::default();
     for event in view.events() {
         let Some(server) = event.server else { continue };
         let Some((_, op)) = written_entry(event, index).filter(|(of, _)| *of == term) else { continue };
-        story.copies.insert(server);
-        story.op = op.or(story.op);
+        history.copies.insert(server);
+        history.op = op.or(history.op);
         let leads = event.change.as_ref().is_some_and(|it| it.after.role == RoleName::Leader);
         if leads {
-            story.created = Some((server, event.at_us, event.id));
+            history.created = Some((server, event.at_us, event.id));
         }
     }
 
     let is_committed = view.run.checker().committed_at(index).is_some_and(|(of, _)| of == term);
-    story.committed = commit_event(view, index).filter(|_| is_committed).map(|event| (event.at_us, event.id));
-    story
+    history.committed =
+        commit_event(view, index).filter(|_| is_committed).map(|event| (event.at_us, event.id));
+    history
 }
 
 /// Returns the rule by which a message deleted entries. `None` for other events, such as a crash.

@@ -22,11 +22,11 @@ pub(super) fn was_always_sound(run: &Run) -> bool {
 /// Whether a sentence describes a deletion of entries that Raft allows, since they cannot have been
 /// committed.
 #[must_use]
-pub fn is_harmless_deletion(run: &Run, said: &EventSentence) -> bool {
+pub fn is_harmless_deletion(run: &Run, sentence: &EventSentence) -> bool {
     let deletes =
         |claim: &SentenceClaim| matches!(claim, SentenceClaim::Entries { fate: EntryOutcome::Deleted, .. });
     // A sound run can still violate a property, if it starts from a state that Raft cannot reach.
-    said.claims.iter().any(deletes) && was_always_sound(run) && run.violations().is_empty()
+    sentence.claims.iter().any(deletes) && was_always_sound(run) && run.violations().is_empty()
 }
 
 /// The servers whose disks lie.

@@ -68,7 +68,7 @@ impl OccurrenceKind {
 
     /// Returns the specific question about the last occurrence, if there was one.
     pub(super) fn last(self, view: QuestionContext) -> Option<QuestionAtEvent> {
-        let leads = |brief: &ServerSummary| brief.up && brief.role == RoleName::Leader;
+        let leads = |summary: &ServerSummary| summary.up && summary.role == RoleName::Leader;
         let last = |about, happens: &dyn Fn(&Event, ServerId, &ServerSummary, &ServerSummary) -> bool| {
             view.events().find_map(|event| {
                 let (server, change) = event.server.zip(event.change.as_ref())?;

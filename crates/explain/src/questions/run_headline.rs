@@ -30,9 +30,10 @@ impl RunHeadline {
 
     /// Builds the caption from the first two sentences of an event's description.
     #[must_use]
-    pub fn of_event(run: &Run, said: &EventSentence) -> RunHeadline {
-        let mut status = RunHeadline::new(&said.text.to_string(), RunQuestion::Event(said.about.event));
-        if let Some(count) = discards_uncommitted(run, said) {
+    pub fn of_event(run: &Run, sentence: &EventSentence) -> RunHeadline {
+        let mut status =
+            RunHeadline::new(&sentence.text.to_string(), RunQuestion::Event(sentence.about.event));
+        if let Some(count) = discards_uncommitted(run, sentence) {
             status.detail = say!("situation-never-committed", count).into();
         }
         status
@@ -75,13 +76,13 @@ impl RunHeadline {
 
 /// How many entries an event discards, if none of them was ever committed. Raft's rules alone do not show that: a delayed request of an
 /// old leader can remove one copy of an entry that a newer leader has committed.
-fn discards_uncommitted(run: &Run, said: &EventSentence) -> Option<u64> {
-    let (from, to) = said.claims.iter().find_map(|claim| match *claim {
+fn discards_uncommitted(run: &Run, sentence: &EventSentence) -> Option<u64> {
+    let (from, to) = sentence.claims.iter().find_map(|claim| match *claim {
         SentenceClaim::Entries { from, to, fate: EntryOutcome::Deleted, .. } => Some((from, to)),
         _ => None,
     })?;
-    let (replacement, _) = written_entry(run.event(said.about.event)?, from)?;
+    let (replacement, _) = written_entry(run.event(sentence.about.event)?, from)?;
     let checker = run.checker();
     let never = checker.committed() < from || checker.committed_at(from)?.0 == replacement;
-    (never && is_harmless_deletion(run, said)).then_some(to.0 - from.0 + 1)
+    (never && is_harmless_deletion(run, sentence)).then_some(to.0 - from.0 + 1)
 }

@@ -100,8 +100,8 @@ fn explain_step_down(view: QuestionContext, id: ServerId) -> QuestionAnswer {
         return QuestionAnswer::new(answer).follow_up(RunQuestion::Server(ServerQuestion::LEADS, id));
     };
 
-    let said = view.describe(event);
-    let because = said.claims.iter().find_map(|claim| match claim {
+    let sentence = view.describe(event);
+    let because = sentence.claims.iter().find_map(|claim| match claim {
         SentenceClaim::Role { server, because, .. } if *server == id => Some(*because),
         _ => None,
     });
@@ -110,7 +110,7 @@ fn explain_step_down(view: QuestionContext, id: ServerId) -> QuestionAnswer {
         Some(RoleChangeCause::HigherTerm { saw, own }) => {
             say!("answer-saw-higher-term", server = id, at, saw, own)
         }
-        _ => say!("answer-told", event = said.text.clone()),
+        _ => say!("answer-told", event = sentence.text.clone()),
     };
 
     let answer = QuestionAnswer::new(text).with_events([event.id]);

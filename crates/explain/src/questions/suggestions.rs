@@ -65,8 +65,8 @@ pub fn why(run: &Run, id: EventId) -> QuestionAtEvent {
 /// Returns the question about the latest headline. `None` if there is no recent one.
 #[must_use]
 pub fn latest(run: &Run) -> Option<QuestionAtEvent> {
-    let LatestHeadline::Found(said) = headline(run, EventId(0)) else { return None };
-    Some(why(run, said.about.event))
+    let LatestHeadline::Found(sentence) = headline(run, EventId(0)) else { return None };
+    Some(why(run, sentence.about.event))
 }
 
 /// Questions about a server, the most asked first.

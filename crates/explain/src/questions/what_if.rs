@@ -52,8 +52,8 @@ pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDe
     let names = [say!("answer-run-usual"), say!("answer-run-other", fate = fate.name())].map(String::from);
     let names = names.each_ref().map(String::as_str);
     let answer = QuestionAnswer::new(say!("answer-what-if", count, after));
-    let told = differences.iter().take(LISTED_MAX);
-    let mut answer = told.fold(answer, |answer, it| answer.with_detail(difference(it, names)));
+    let listed = differences.iter().take(LISTED_MAX);
+    let mut answer = listed.fold(answer, |answer, it| answer.with_detail(difference(it, names)));
     answer.run = Some(Box::new(DemonstrationRun::since(&other, world.events())));
 
     WhatIfDelivery::ALL

@@ -75,7 +75,7 @@ impl TargetMonitor {
             TargetCondition::Property(property) => {
                 broken.iter().any(|violation| violation.property == *property)
             }
-            TargetCondition::Goal(lookout) => lookout.observe(&(world, &self.checker)),
+            TargetCondition::Goal(monitor) => monitor.observe(&(world, &self.checker)),
         };
         if found {
             self.found = Some(moment(world));

@@ -48,15 +48,15 @@ pub struct SearchConfig {
 }
 
 impl SearchConfig {
-    /// Returns a search from a new cluster, with the default bounds of `grain`.
+    /// Returns a search from a new cluster, with the default bounds of `granularity`.
     #[must_use]
-    pub fn new(servers: u8, grain: Granularity, goal: Goal) -> SearchConfig {
+    pub fn new(servers: u8, granularity: Granularity, goal: Goal) -> SearchConfig {
         SearchConfig {
             from: ModelState::new(servers),
             goal,
             rules: Rules::ALL_ON,
-            grain,
-            bounds: SearchBounds::of(grain),
+            grain: granularity,
+            bounds: SearchBounds::of(granularity),
             steps_max: DEFAULT_STEPS_MAX,
             states_max: u64::MAX,
             bytes_max: DEFAULT_BYTES_MAX,
@@ -75,7 +75,7 @@ impl SearchConfig {
             servers: self.from.servers.len(),
             rules: self.rules,
             bounds: self.bounds,
-            grain: self.grain,
+            granularity: self.grain,
             symmetric: self.symmetry && !self.goal.names_servers() && self.from.is_symmetric(),
             forgets_old_terms: !self.goal.names_old_terms(),
             reports_violations: false,
@@ -197,9 +197,10 @@ pub fn states(search: &SearchConfig, run: &[SearchStep]) -> Vec<ModelState> {
     let mut moves = Vec::new();
     let mut after = Vec::new();
     let mut states = Vec::new();
-    for gesture in run {
+    for search_step in run {
         space.list_enabled_steps(&row, &mut moves);
-        let Some(step) = moves.iter().copied().find(|&step| space.decode_step(&row, step) == *gesture) else {
+        let Some(step) = moves.iter().copied().find(|&step| space.decode_step(&row, step) == *search_step)
+        else {
             break;
         };
         if !space.apply_step(&row, step, &mut after) {

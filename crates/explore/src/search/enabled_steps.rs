@@ -12,7 +12,7 @@ impl StateSpace<'_> {
     /// step.
     pub(super) fn list_enabled_steps(&mut self, row: &[u32], out: &mut Vec<CompactStep>) {
         out.clear();
-        let StateSpaceConfig { servers, bounds, grain, .. } = self.config;
+        let StateSpaceConfig { servers, bounds, granularity, .. } = self.config;
         let SafetyHistorySummary { restarts, misled, .. } = self.history_summary(row);
         if restarts >= bounds.restarts_max {
             self.bounds_reached.add(BoundKind::Restarts);
@@ -38,7 +38,7 @@ impl StateSpace<'_> {
             if traits.sends_requests && !room {
                 self.bounds_reached.add(BoundKind::Messages);
             }
-            if traits.leads && grain == Granularity::Message {
+            if traits.leads && granularity == Granularity::Message {
                 out.push(CompactStep::HeartbeatTimeout(at));
             }
 
@@ -49,7 +49,7 @@ impl StateSpace<'_> {
                 } else {
                     &[RequestPayload::All]
                 };
-                match grain {
+                match granularity {
                     Granularity::Gesture => {
                         for &load in loads {
                             out.push(CompactStep::Rpc(at, to, load));
@@ -72,11 +72,11 @@ impl StateSpace<'_> {
         }
 
         for message in 0..on_their_way as u8 {
-            out.push(match grain {
+            out.push(match granularity {
                 Granularity::Gesture => CompactStep::Release(message),
                 Granularity::Message => CompactStep::Deliver(message),
             });
-            if bounds.drops && grain == Granularity::Message {
+            if bounds.drops && granularity == Granularity::Message {
                 out.push(CompactStep::Drop(message));
             }
         }

@@ -36,8 +36,8 @@ pub struct SearchBounds {
 impl SearchBounds {
     /// Returns the default bounds for a granularity.
     #[must_use]
-    pub fn of(grain: Granularity) -> SearchBounds {
-        let messages_max = match grain {
+    pub fn of(granularity: Granularity) -> SearchBounds {
+        let messages_max = match granularity {
             Granularity::Gesture => 1,
             Granularity::Message => 8,
         };

@@ -45,7 +45,7 @@ pub fn bring_to_rest(run: &Run) -> Result<Run, String> {
         return Err(say!("goal-not-from-paper").into());
     }
 
-    let mut replayer = StepReplayer { run: run.clone(), held: Vec::new(), grain: Granularity::Gesture };
+    let mut replayer = StepReplayer { run: run.clone(), held: Vec::new(), granularity: Granularity::Gesture };
     // An action that would change nothing is refused, so refusals are ignored here.
     let _ = replayer.run.act(Action::Manual { on: true });
     while replayer.run.step().is_some() {}
@@ -76,13 +76,13 @@ pub fn bring_to_rest(run: &Run) -> Result<Run, String> {
 /// If a step is not possible, which means that no search from this run has found it.
 pub fn replay(
     run: Run,
-    grain: Granularity,
-    gestures: &[SearchStep],
+    granularity: Granularity,
+    steps: &[SearchStep],
     mut then: impl FnMut(&Run),
 ) -> Result<Run, StepReplayError> {
-    let mut replayer = StepReplayer { run, held: Vec::new(), grain };
-    for gesture in gestures {
-        replayer.replay_step(gesture)?;
+    let mut replayer = StepReplayer { run, held: Vec::new(), granularity };
+    for step in steps {
+        replayer.replay_step(step)?;
         replayer.drop_unheld_messages()?;
         then(&replayer.run);
     }
@@ -111,7 +111,7 @@ impl std::fmt::Display for StepReplayError {
 struct StepReplayer {
     run: Run,
     held: Vec<PacketName>,
-    grain: Granularity,
+    granularity: Granularity,
 }
 
 impl StepReplayer {
@@ -142,8 +142,8 @@ impl StepReplayer {
         }
     }
 
-    fn replay_step(&mut self, gesture: &SearchStep) -> Result<(), StepReplayError> {
-        match gesture {
+    fn replay_step(&mut self, step: &SearchStep) -> Result<(), StepReplayError> {
+        match step {
             SearchStep::Timeout(server) => self.act(Action::Fire { server: *server, timer: Timer::Election }),
             SearchStep::Beat(server) => self.act(Action::Fire { server: *server, timer: Timer::Heartbeat }),
             SearchStep::Request(server, which) => {
@@ -187,7 +187,7 @@ impl StepReplayer {
                 to,
                 body: MessageBody::AppendEntries { entries, .. },
                 ..
-            }) if self.grain == Granularity::Gesture => {
+            }) if self.granularity == Granularity::Gesture => {
                 let usual = self.run.world().options().clone();
                 let smaller = SimOptions { max_entries: entries.len() as u32, ..usual.clone() };
                 self.act(Action::SetOptions { options: smaller.into() })?;
@@ -216,7 +216,7 @@ impl StepReplayer {
     }
 
     fn may_arrive(&self, name: &PacketName) -> bool {
-        self.grain == Granularity::Message || self.held.contains(name)
+        self.granularity == Granularity::Message || self.held.contains(name)
     }
 
     /// Sends an RPC, and returns the name of its packet.
@@ -261,7 +261,7 @@ impl StepReplayer {
 
     /// Drops the messages that servers sent on their own. Does nothing if each message is a step.
     fn drop_unheld_messages(&mut self) -> Result<(), StepReplayError> {
-        if self.grain == Granularity::Message {
+        if self.granularity == Granularity::Message {
             return Ok(());
         }
 

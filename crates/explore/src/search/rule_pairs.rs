@@ -145,7 +145,7 @@ pub fn search_without(
     let rules = Rules::without(off);
     let bounds = within.bounds();
     let search = &SearchConfig { rules, bounds, steps_max, ..search.clone() };
-    let (told, found) = first_violations(search, wanted, watch);
+    let (violations, found) = first_violations(search, wanted, watch);
 
     let fact = PairSearchResult {
         off: off.to_vec(),
@@ -154,7 +154,7 @@ pub fn search_without(
         wanted: wanted.to_vec(),
         whole: matches!(found.ended, StopReason::Exhausted | StopReason::Found | StopReason::Steps),
         states: found.progress.states,
-        violated: told.iter().map(|(property, run)| (*property, run.len() as u32)).collect(),
+        violated: violations.iter().map(|(property, run)| (*property, run.len() as u32)).collect(),
     };
     (found.ended != StopReason::Cancelled).then_some(fact)
 }
@@ -266,16 +266,16 @@ pub fn rows(facts: &[PairSearchResult]) -> Vec<RulePair> {
 fn classify_pair(facts: &[PairSearchResult], off: [Rule; 2]) -> Option<RulePair> {
     let harmless = off.map(|rule| is_harmless(facts, rule));
     let more = |property: Property| {
-        let gestures = fewest_steps(facts, &off, property)?;
+        let step_count = fewest_steps(facts, &off, property)?;
         let alone = off.iter().filter_map(|&rule| fewest_steps(facts, &[rule], property)).min();
         let kind = match harmless {
             [true, true] => RulePairKind::Together,
             [false, false] if alone.is_none() => RulePairKind::Besides,
             [false, false] => return None,
-            _ if alone.is_none_or(|alone| gestures < alone) => RulePairKind::Masked,
+            _ if alone.is_none_or(|alone| step_count < alone) => RulePairKind::Masked,
             _ => return None,
         };
-        Some(RulePair { kind, off, property, gestures, alone })
+        Some(RulePair { kind, off, property, gestures: step_count, alone })
     };
     PROPERTIES.into_iter().filter_map(more).min_by_key(|row| (row.alone.is_some(), row.gestures))
 }
@@ -294,6 +294,6 @@ pub fn run_of(row: &RulePair, facts: &[PairSearchResult], search: &SearchConfig)
         ..search.clone()
     };
 
-    let (told, _) = first_violations(&search, &[row.property], |_| true);
-    told.into_iter().find(|(property, _)| *property == row.property).map(|(_, run)| run)
+    let (violations, _) = first_violations(&search, &[row.property], |_| true);
+    violations.into_iter().find(|(property, _)| *property == row.property).map(|(_, run)| run)
 }

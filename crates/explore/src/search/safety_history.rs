@@ -60,20 +60,20 @@ impl ServerChanges {
         let led = before.up && was.is_leader() && was.term() == is.term();
         let leads = after.up && is.is_leader();
 
-        let mut news = 0;
+        let mut changes = 0;
         if leads && !led {
-            news |= ServerChanges::LEADS;
+            changes |= ServerChanges::LEADS;
         }
         if is.commit().min(is.log().last_index()) > was.commit().min(was.log().last_index()) {
-            news |= ServerChanges::COMMITTED;
+            changes |= ServerChanges::COMMITTED;
         }
         if was.log() != is.log() {
-            news |= ServerChanges::LOG;
+            changes |= ServerChanges::LOG;
             if led && leads && !begins_with(is.log(), was.log()) {
-                news |= ServerChanges::OVERWRITTEN;
+                changes |= ServerChanges::OVERWRITTEN;
             }
         }
-        ServerChanges(news)
+        ServerChanges(changes)
     }
 
     pub(super) fn is_none(self) -> bool {

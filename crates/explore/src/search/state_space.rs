@@ -55,7 +55,7 @@ pub(super) struct StateSpaceConfig {
     pub(super) servers: usize,
     pub(super) rules: Rules,
     pub(super) bounds: SearchBounds,
-    pub(super) grain: Granularity,
+    pub(super) granularity: Granularity,
     /// Whether states that differ only in server ids count as one.
     pub(super) symmetric: bool,
     /// Whether the history of terms that all servers have left may be dropped.
@@ -68,7 +68,7 @@ pub(super) struct StateSpaceConfig {
 #[derive(Clone, Copy, Debug)]
 struct ServerTransition {
     after: u32,
-    news: ServerChanges,
+    changes: ServerChanges,
     /// The range of [`StateSpace::sent`] that holds the messages sent.
     sent: (u32, u32),
 }
@@ -338,10 +338,10 @@ impl<'a> StateSpace<'a> {
     /// Returns `false` if the messages sent exceed the bound.
     fn apply_input(&mut self, row: &mut Vec<u32>, at: u8, input: u32) -> bool {
         let result = self.transition(row[usize::from(at)], input);
-        self.set_server(row, at, (result.after, result.news));
+        self.set_server(row, at, (result.after, result.changes));
 
         // Messages that a server sends on its own are kept only if each message is a step.
-        if self.config.grain == Granularity::Message {
+        if self.config.granularity == Granularity::Message {
             for sent in result.sent.0..result.sent.1 {
                 let message = self.sent[sent as usize];
                 if !self.add_message(row, message) {
@@ -367,7 +367,7 @@ impl<'a> StateSpace<'a> {
             REQUEST.. => before.request((input - REQUEST) as u8, rules),
             message => before.receive((**self.messages.get(message)).clone(), rules),
         };
-        let news = ServerChanges::of(&before, &after);
+        let changes = ServerChanges::of(&before, &after);
 
         let first = self.sent.len() as u32;
         for message in messages {
@@ -377,7 +377,7 @@ impl<'a> StateSpace<'a> {
 
         let result = ServerTransition {
             after: self.intern_server(after),
-            news,
+            changes,
             sent: (first, self.sent.len() as u32),
         };
         self.steps.insert((local, input), result);
@@ -423,11 +423,11 @@ impl<'a> StateSpace<'a> {
             RpcExchange { request, asked: (asked, unchanged), reply: NO_ID, asker: (asker, unchanged) };
         if request != NO_ID {
             let received = self.transition(asked, request);
-            result.asked = (received.after, received.news);
+            result.asked = (received.after, received.changes);
             result.reply = self.reply_in(received, from);
             if result.reply != NO_ID {
                 let received = self.transition(asker, result.reply);
-                result.asker = (received.after, received.news);
+                result.asker = (received.after, received.changes);
             }
         }
 
@@ -455,12 +455,12 @@ impl<'a> StateSpace<'a> {
         }
 
         let received = self.transition(row[usize::from(to)], message);
-        self.set_server(row, to, (received.after, received.news));
+        self.set_server(row, to, (received.after, received.changes));
 
         let reply = if is_request { self.reply_in(received, from) } else { NO_ID };
         if reply != NO_ID && self.server_summaries[row[usize::from(from)] as usize].up {
             let received = self.transition(row[usize::from(from)], reply);
-            self.set_server(row, from, (received.after, received.news));
+            self.set_server(row, from, (received.after, received.changes));
         }
         true
     }
@@ -491,24 +491,24 @@ impl<'a> StateSpace<'a> {
 
     /// Sets a server's new state, checks the safety properties that its changes affect, and updates the
     /// history.
-    fn set_server(&mut self, row: &mut [u32], at: u8, (after, news): (u32, ServerChanges)) {
+    fn set_server(&mut self, row: &mut [u32], at: u8, (after, changes): (u32, ServerChanges)) {
         row[usize::from(at)] = after;
-        if news.is_none() {
+        if changes.is_none() {
             return;
         }
 
-        if news.has(ServerChanges::OVERWRITTEN) {
+        if changes.has(ServerChanges::OVERWRITTEN) {
             self.update_history(row, HistoryUpdate::Violated(Property::LeaderAppendOnly));
         }
 
-        if news.has(ServerChanges::LOG) && !self.matches_all_logs(row, after) {
+        if changes.has(ServerChanges::LOG) && !self.matches_all_logs(row, after) {
             self.update_history(row, HistoryUpdate::Violated(Property::LogMatching));
         }
 
-        if news.has(ServerChanges::LEADS) {
+        if changes.has(ServerChanges::LEADS) {
             self.update_history(row, HistoryUpdate::Elected(after));
         }
-        if news.has(ServerChanges::COMMITTED) {
+        if changes.has(ServerChanges::COMMITTED) {
             self.update_history(row, HistoryUpdate::Committed(after));
             for at in 0..self.config.servers {
                 if self.server_summaries[row[at] as usize].leads {

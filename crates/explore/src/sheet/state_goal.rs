@@ -71,10 +71,10 @@ pub fn extent(states: &[ServerShorthand]) -> (u64, u64) {
 ///
 /// # Errors
 /// A sentence that says why a search can't look for it.
-pub fn search_for(states: &[ServerShorthand], grain: Granularity) -> Result<SearchConfig, String> {
+pub fn search_for(states: &[ServerShorthand], granularity: Granularity) -> Result<SearchConfig, String> {
     let (term_max, log_max) = extent(states);
-    let bounds = SearchBounds { term_max, log_max, ..SearchBounds::of(grain) };
-    Ok(SearchConfig { bounds, ..SearchConfig::new(states.len() as u8, grain, goal_of(states)?) })
+    let bounds = SearchBounds { term_max, log_max, ..SearchBounds::of(granularity) };
+    Ok(SearchConfig { bounds, ..SearchConfig::new(states.len() as u8, granularity, goal_of(states)?) })
 }
 
 /// Replays `steps` in the simulator from `start`, and then crashes the servers that are down in `states`.
@@ -85,12 +85,12 @@ pub fn search_for(states: &[ServerShorthand], grain: Granularity) -> Result<Sear
 pub fn replay_to_state(
     start: Run,
     states: &[ServerShorthand],
-    grain: Granularity,
+    granularity: Granularity,
     steps: &[SearchStep],
     mut then: impl FnMut(&Run, &str),
 ) -> Result<Run, StepReplayError> {
     let mut words = steps.iter().map(ToString::to_string);
-    let mut run = replay(start, grain, steps, |run| then(run, &words.next().unwrap_or_default()))?;
+    let mut run = replay(start, granularity, steps, |run| then(run, &words.next().unwrap_or_default()))?;
     for server in crashed(states) {
         run.act(Action::Crash { server }).map_err(StepReplayError::Refused)?;
         then(&run, &say!("goal-step-crash", server).to_string());

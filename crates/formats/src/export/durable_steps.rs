@@ -233,15 +233,15 @@ impl<S: TransitionWriter> ReplayListener for DurableOrderExporter<S> {
 
 impl ExportedTransition {
     fn is_no_op(&self, before: &ServerSummary) -> bool {
-        let same = |brief: &ServerSummary| {
+        let same = |summary: &ServerSummary| {
             (
-                brief.role,
-                brief.term,
-                brief.voted_for,
-                brief.last_index,
-                brief.last_term,
-                brief.commit,
-                brief.configuration,
+                summary.role,
+                summary.term,
+                summary.voted_for,
+                summary.last_index,
+                summary.last_term,
+                summary.commit,
+                summary.configuration,
             )
         };
         let talks = self.received.is_some() || !self.created.is_empty();

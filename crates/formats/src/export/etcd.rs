@@ -128,13 +128,13 @@ struct EtcdMemberChangeJson {
 }
 
 impl EtcdServerState {
-    fn of(brief: &ServerSummary, commit: Index, kept: Index) -> EtcdServerState {
+    fn of(summary: &ServerSummary, commit: Index, kept: Index) -> EtcdServerState {
         EtcdServerState {
-            role: brief.role,
-            term: brief.term,
-            vote: brief.voted_for,
-            last: brief.last_index,
-            configuration: brief.configuration,
+            role: summary.role,
+            term: summary.term,
+            vote: summary.voted_for,
+            last: summary.last_index,
+            configuration: summary.configuration,
             commit,
             durable_commit: kept,
         }
@@ -198,7 +198,7 @@ impl<W: Write> EtcdTraceWriter<W> {
 
     /// Converts a message to etcd's form. Returns `None` if etcd does not trace that kind.
     fn convert_message(&self, message: &Message, cause: Option<EventId>) -> Option<EtcdMessageJson> {
-        let said = |index: Index| {
+        let index_override = |index: Index| {
             cause.and_then(|cause| self.index_overrides.get(&(cause, message.to, index))).copied()
         };
         let says = EtcdMessageJson {
@@ -221,14 +221,16 @@ impl<W: Write> EtcdTraceWriter<W> {
                     entries: entries.len() as u64,
                     index: prev_index.0,
                     log_term: prev_term.0,
-                    commit: said(*prev_index).unwrap_or(*leader_commit).0,
+                    commit: index_override(*prev_index).unwrap_or(*leader_commit).0,
                     ..says
                 }
             }
             MessageBody::AppendEntriesReply { prev_index, count, outcome, .. } => EtcdMessageJson {
                 r#type: "MsgAppResp",
                 index: match outcome {
-                    AppendOutcome::Success => said(*prev_index).map_or(prev_index.0 + count, |index| index.0),
+                    AppendOutcome::Success => {
+                        index_override(*prev_index).map_or(prev_index.0 + count, |index| index.0)
+                    }
                     _ => prev_index.0,
                 },
                 reject: *outcome != AppendOutcome::Success,
@@ -389,8 +391,8 @@ impl<W: Write> TransitionWriter for EtcdTraceWriter<W> {
         )?;
 
         for server in world.servers() {
-            let brief = server.summary();
-            let view = EtcdServerState::of(&brief, brief.commit, brief.commit);
+            let summary = server.summary();
+            let view = EtcdServerState::of(&summary, summary.commit, summary.commit);
             self.servers.push(view);
             self.write_event("InitState", 0, server.node.id(), &view, None, None)?;
         }

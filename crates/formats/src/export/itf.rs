@@ -94,16 +94,16 @@ impl<W: Write> ItfExporter<W> {
     fn update_variables(&mut self, world: &World) -> bool {
         let mut changed = false;
         for server in world.servers() {
-            let brief = server.summary();
+            let summary = server.summary();
             match self.servers.get_mut(server.node.id().slot()) {
-                None => self.servers.push((brief, values(server, world))),
-                Some(known) if known.0 != brief || brief.role != RoleName::Follower => {
+                None => self.servers.push((summary, values(server, world))),
+                Some(known) if known.0 != summary || summary.role != RoleName::Follower => {
                     let now = values(server, world);
                     if now == known.1 {
-                        known.0 = brief;
+                        known.0 = summary;
                         continue;
                     }
-                    *known = (brief, now);
+                    *known = (summary, now);
                 }
                 Some(_) => continue,
             }

@@ -59,7 +59,7 @@ pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<()> {
             },
         };
 
-        let told = match answer {
+        let returned = match answer {
             Some(OperationResult::Output(KvOutput::Value(value))) if kind == "ok" => value.as_deref(),
             _ => None,
         };
@@ -70,7 +70,7 @@ pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<()> {
             Op::Cas { expect, value, .. } => {
                 ("cas", format!("[{} {}]", edn_string(expect.as_deref()), edn_string(Some(value))))
             }
-            _ => ("read", edn_string(told)),
+            _ => ("read", edn_string(returned)),
         };
 
         let process = process_of[at];

@@ -43,26 +43,26 @@ impl<W: Write> PerfettoExporter<W> {
 
     /// Writes the slice for the role that a server has had until now.
     fn write_role_slice(&mut self, slot: usize, now_us: u64) -> io::Result<()> {
-        let (brief, since_us) = self.servers[slot];
-        let role = match brief.role {
-            _ if !brief.up => "down",
-            _ if brief.paused => "paused",
+        let (summary, since_us) = self.servers[slot];
+        let role = match summary.role {
+            _ if !summary.up => "down",
+            _ if summary.paused => "paused",
             RoleName::Leader => "leader",
             RoleName::Candidate => "candidate",
             RoleName::PreCandidate => "preCandidate",
             RoleName::Follower => "follower",
         };
 
-        let name = say!("format-role", role, term = brief.term).to_string();
+        let name = say!("format-role", role, term = summary.term).to_string();
         let length_us = now_us - since_us;
         self.write(&json!({
             "ph": "X", "cat": "role", "name": name, "ts": since_us, "dur": length_us, "pid": slot + 1, "tid": ROLE,
-            "args": { "term": brief.term, "votedFor": brief.voted_for },
+            "args": { "term": summary.term, "votedFor": summary.voted_for },
         }))
     }
 
     fn write_state_changes(&mut self, world: &World, now_us: u64) -> io::Result<()> {
-        let shown = |brief: &ServerSummary| (brief.up, brief.paused, brief.role, brief.term);
+        let shown = |summary: &ServerSummary| (summary.up, summary.paused, summary.role, summary.term);
         for (slot, server) in world.servers().iter().enumerate() {
             let now = server.summary();
             let Some((before, _)) = self.servers.get(slot).copied() else {

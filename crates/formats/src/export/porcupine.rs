@@ -61,7 +61,7 @@ pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<Option<
             Op::Append { value, .. } => (2, value.as_str()),
             _ => (1, ""),
         };
-        let told = match operation.done.as_ref().map(|done| &done.answer) {
+        let returned = match operation.done.as_ref().map(|done| &done.answer) {
             Some(OperationResult::Output(KvOutput::Value(Some(value)))) => value.as_str(),
             _ => "",
         };
@@ -73,7 +73,7 @@ pub fn write(history: &ClientHistory, mut out: impl Write) -> io::Result<Option<
             client_id: operation.client,
             input: PorcupineInputJson { op, key: operation.op.key().unwrap_or_default(), value },
             call: ns(operation.call_us) + 1,
-            output: PorcupineOutputJson { value: told },
+            output: PorcupineOutputJson { value: returned },
             r#return: ns(operation.done.as_ref().map_or(end_us, |done| done.at_us))
                 .max(ns(operation.call_us) + 1),
             metadata: operation.done.is_none().then_some(UNANSWERED),

@@ -149,12 +149,12 @@ impl<W: Write> TraceExporter<W> {
             let log = server.node.log();
             match self.known.get_mut(id.slot()) {
                 None => self.known.push((LogTerms::of(log), now)),
-                Some((terms, brief)) => {
-                    let changed = *brief != now;
+                Some((terms, summary)) => {
+                    let changed = *summary != now;
                     if let Some(from) = log_changed_from(event, own, changed) {
                         terms.update_from(log, from);
                     }
-                    *brief = now;
+                    *summary = now;
                     if !changed {
                         continue;
                     }

@@ -50,8 +50,8 @@ pub struct ImportedMessageArrow {
 
 /// Builds the diagram around the facts with the ascending indexes `steps`. It is empty if the files have
 /// neither messages nor vector clocks.
-pub(super) fn diagram(account: &ClusterLog, steps: &[usize]) -> Vec<ImportedDiagramEvent> {
-    let facts = &account.facts;
+pub(super) fn diagram(cluster_log: &ClusterLog, steps: &[usize]) -> Vec<ImportedDiagramEvent> {
+    let facts = &cluster_log.facts;
     if facts.iter().all(|fact| label(fact).is_none()) {
         return Vec::new();
     }
@@ -65,7 +65,7 @@ pub(super) fn diagram(account: &ClusterLog, steps: &[usize]) -> Vec<ImportedDiag
     let mut points = Vec::new();
     let mut next = 0;
     for event in windows(&centres, reach, events.len()).into_iter().flatten() {
-        points.push(point(account, events[event], event - next));
+        points.push(point(cluster_log, events[event], event - next));
         next = event + 1;
     }
 
@@ -95,24 +95,24 @@ fn label(fact: &LogFact) -> Option<&str> {
     }
 }
 
-fn point(account: &ClusterLog, number: usize, left_out: usize) -> ImportedDiagramEvent {
-    let fact = &account.facts[number];
+fn point(cluster_log: &ClusterLog, number: usize, left_out: usize) -> ImportedDiagramEvent {
+    let fact = &cluster_log.facts[number];
     ImportedDiagramEvent {
         fact: number,
         server: fact.server,
         label: label(fact).map(|label| label.chars().take(LABEL_MAX).collect()),
-        sentence: sentence(account, &fact.what).map(String::from),
-        place: account.place(fact).into(),
+        sentence: sentence(cluster_log, &fact.what).map(String::from),
+        place: cluster_log.place(fact).into(),
         left_out,
         arrows: Vec::new(),
     }
 }
 
-fn sentence(account: &ClusterLog, what: &LogFactKind) -> Option<LocalizedText> {
+fn sentence(cluster_log: &ClusterLog, what: &LogFactKind) -> Option<LocalizedText> {
     let (LogFactKind::Sent { message } | LogFactKind::Received { message }) = what else { return None };
     let ImportedMessage { ref kind, from, to, term, index, entries, reject, .. } = **message;
-    let from = account.name(from);
-    let to = account.name(to);
+    let from = cluster_log.name(from);
+    let to = cluster_log.name(to);
     let sent = matches!(what, LogFactKind::Sent { .. });
     let fields = say!("foreign-message-fields", term, index, entries, reject);
     Some(say!("foreign-message", sent, kind = kind.as_ref(), from, to, fields))
@@ -191,19 +191,20 @@ fn link_clocks(facts: &[LogFact], points: &mut [ImportedDiagramEvent]) {
             crate::collections::collect_by_insertion(before.iter().copied());
         let is_new =
             |(server, count): &VectorClockEntry| *server != fact.server && before.get(server) < Some(count);
-        let news: Vec<VectorClockEntry> = clock.iter().copied().filter(is_new).collect();
-        points[point].arrows = direct_arrows(&news, &drawn);
+        let new_entries: Vec<VectorClockEntry> = clock.iter().copied().filter(is_new).collect();
+        points[point].arrows = direct_arrows(&new_entries, &drawn);
         drawn.extend(clock.iter().find(|tick| tick.0 == fact.server).map(|own| (*own, (point, clock))));
     }
 }
 
-/// Returns arrows from the newly learnt events `news`, except those implied transitively by another of them.
+/// Returns arrows from the newly learnt events `new_entries`, except those implied transitively by another of them.
 fn direct_arrows(
-    news: &[VectorClockEntry],
+    new_entries: &[VectorClockEntry],
     drawn: &HashMap<VectorClockEntry, (usize, &[VectorClockEntry])>,
 ) -> Vec<ImportedMessageArrow> {
-    let mut left: BTreeMap<ServerIndex, u64> = crate::collections::collect_by_insertion(news.iter().copied());
-    for sender in news.iter().take(SENDERS_MAX) {
+    let mut left: BTreeMap<ServerIndex, u64> =
+        crate::collections::collect_by_insertion(new_entries.iter().copied());
+    for sender in new_entries.iter().take(SENDERS_MAX) {
         for (server, count) in drawn.get(sender).into_iter().flat_map(|(_, clock)| *clock) {
             if *server != sender.0 && left.get(server).is_some_and(|new| new <= count) {
                 left.remove(server);
@@ -213,6 +214,6 @@ fn direct_arrows(
 
     let senders: Vec<_> = left.into_iter().take(SENDERS_MAX).map(|tick| drawn.get(&tick)).collect();
     // An event missing from the diagram may have relayed the others, so their arrows would not be direct.
-    let certain = news.len() <= SENDERS_MAX && senders.iter().all(Option::is_some);
+    let certain = new_entries.len() <= SENDERS_MAX && senders.iter().all(Option::is_some);
     senders.into_iter().flatten().map(|(from, _)| ImportedMessageArrow { from: *from, certain }).collect()
 }

@@ -85,12 +85,12 @@ impl KnownElectionCause {
     }
 
     /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
-    pub(super) fn describe(&self, account: &ClusterLog, words: &str) -> LocalizedText {
+    pub(super) fn describe(&self, cluster_log: &ClusterLog, words: &str) -> LocalizedText {
         let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];
         let peer = after.iter().find_map(|mark| words.split_once(mark)?.1.split([' ', ',']).next());
         let peer = peer.map(|peer| peer.trim_matches('"')).filter(|peer| !["", "leader"].contains(peer));
         let known =
-            |id| account.servers.iter().find(|server| server.id == id).map(|server| server.name.as_str());
+            |id| cluster_log.servers.iter().find(|server| server.id == id).map(|server| server.name.as_str());
         let name = peer.map(|peer| known(peer).unwrap_or(peer)).unwrap_or_default();
 
         say!(
@@ -104,9 +104,9 @@ impl KnownElectionCause {
 
 /// Returns the text of a remark that a server logged. Returns `None` for a tester's remarks and for other
 /// facts.
-pub(super) fn server_remark<'a>(account: &ClusterLog, fact: &'a LogFact) -> Option<&'a str> {
+pub(super) fn server_remark<'a>(cluster_log: &ClusterLog, fact: &'a LogFact) -> Option<&'a str> {
     match &fact.what {
-        LogFactKind::Remark { text } if account.system_of(fact) != LogFormat::Tester => Some(text),
+        LogFactKind::Remark { text } if cluster_log.system_of(fact) != LogFormat::Tester => Some(text),
         _ => None,
     }
 }

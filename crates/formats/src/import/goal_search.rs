@@ -31,14 +31,14 @@ pub struct LogGoalResult {
 impl LogGoalResult {
     /// Describes the result in a sentence.
     #[must_use]
-    pub fn sentence(&self, account: &ClusterLog) -> LocalizedText {
+    pub fn sentence(&self, cluster_log: &ClusterLog) -> LocalizedText {
         let undecided = self.undecided;
         let moments = self.undecided + self.refuted;
         let missing = all(self.missing.iter().map(|word| say!("goal-found", text = *word)));
-        match self.fact.map(|fact| account.place(&account.facts[fact])) {
+        match self.fact.map(|fact| cluster_log.place(&cluster_log.facts[fact])) {
             Some(place) if undecided == 0 => say!("foreign-goal-holds", place),
             Some(place) => say!("foreign-goal-holds-by", place, missing),
-            None if let Some(limit) = account.limit() => say!("foreign-goal-beyond", limit),
+            None if let Some(limit) = cluster_log.limit() => say!("foreign-goal-beyond", limit),
             None if undecided == 0 => say!("foreign-goal-never"),
             None => say!("foreign-goal-undecided", undecided, moments, missing),
         }
@@ -51,21 +51,21 @@ impl LogGoalResult {
 /// # Errors
 /// When the log has no facts or too many servers, or lacks a server that the goal names.
 pub fn find_goal(
-    account: &ClusterLog,
+    cluster_log: &ClusterLog,
     judgements: &[LogCheckResult],
     goal: &Goal,
 ) -> Result<LogGoalResult, String> {
-    let servers = u8::try_from(account.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
+    let servers = u8::try_from(cluster_log.servers.len()).ok().filter(|count| *count <= MAX_SERVERS);
     let servers = servers.ok_or_else(|| say!("foreign-goal-servers", most = u64::from(MAX_SERVERS)))?;
-    if account.facts.is_empty() {
+    if cluster_log.facts.is_empty() {
         return Err(say!("foreign-page-empty").into());
     }
     goal.fits(servers)?;
 
-    let mut moment = LogGoalEvidence::first(account, judgements);
+    let mut moment = LogGoalEvidence::first(cluster_log, judgements);
     let mut inquiry = PartialGoalMonitor::new(goal);
     let mut sought = LogGoalResult::default();
-    for record in account.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
+    for record in cluster_log.facts.chunk_by(|one, next| (one.file, one.at) == (next.file, next.at)) {
         moment.apply_record(record);
         match inquiry.observe(&moment) {
             Some(true) => {
@@ -85,7 +85,7 @@ fn id(server: ServerIndex) -> Option<ServerId> {
 
 /// The cluster's state after some prefix of the facts, against which a goal is evaluated.
 struct LogGoalEvidence<'a> {
-    account: &'a ClusterLog,
+    cluster_log: &'a ClusterLog,
     judgements: &'a [LogCheckResult],
     replay: ClusterLogReplay<'a>,
     happened: usize,
@@ -98,11 +98,11 @@ struct LogGoalEvidence<'a> {
 }
 
 impl<'a> LogGoalEvidence<'a> {
-    fn first(account: &'a ClusterLog, judgements: &'a [LogCheckResult]) -> LogGoalEvidence<'a> {
-        let replay = ClusterLogReplay::of(account);
-        let servers = vec![PartialServerState::default(); account.servers.len()];
+    fn first(cluster_log: &'a ClusterLog, judgements: &'a [LogCheckResult]) -> LogGoalEvidence<'a> {
+        let replay = ClusterLogReplay::of(cluster_log);
+        let servers = vec![PartialServerState::default(); cluster_log.servers.len()];
         LogGoalEvidence {
-            account,
+            cluster_log,
             judgements,
             replay,
             happened: 0,
@@ -118,7 +118,7 @@ impl<'a> LogGoalEvidence<'a> {
             self.replay.step(&mut |_, _, _| {});
             self.term = self.term.max(fact.what.term().unwrap_or(0));
             match &fact.what {
-                LogFactKind::Commit { index } if self.account.system_of(fact).reports_log_positions() => {
+                LogFactKind::Commit { index } if self.cluster_log.system_of(fact).reports_log_positions() => {
                     self.commit(fact.server, *index)
                 }
                 LogFactKind::Snapshot { last } => self.commit(fact.server, last.index),
@@ -138,9 +138,9 @@ impl<'a> LogGoalEvidence<'a> {
     }
 
     fn commit(&mut self, server: ServerIndex, upto: u64) {
-        let standing = self.replay.server_state(server);
+        let state = self.replay.server_state(server);
         // A follower may learn of a commit many terms later.
-        let within = (standing.role == Some(ImportedRole::Leader)).then_some(standing.term);
+        let within = (state.role == Some(ImportedRole::Leader)).then_some(state.term);
         if let Some(log) = self.replay.log(server) {
             let new = (self.commit.max(log.base)..upto.min(log.last())).map(|before| before + 1);
             self.commits.extend(new.map(|index| {
@@ -152,34 +152,34 @@ impl<'a> LogGoalEvidence<'a> {
 
     /// Returns the known state of a server. `acts` says whether the last record is about that server.
     fn known(&self, server: ServerIndex, acts: bool) -> PartialServerState {
-        let standing = self.replay.server_state(server);
-        let sources = self.replay.sources(&standing);
-        let told = |field: ServerStateField| sources[field as usize].is_some();
+        let state = self.replay.server_state(server);
+        let sources = self.replay.sources(&state);
+        let is_known = |field: ServerStateField| sources[field as usize].is_some();
 
         // Only these formats report every crash. In others, a crashed server is merely silent.
         let watched = matches!(
-            self.account.system,
+            self.cluster_log.system,
             LogFormat::Tester | LogFormat::Tlc | LogFormat::TlcJson | LogFormat::Itf
         );
         let down = self.replay.is_down(server);
         let up = if down { Some(false) } else { (watched || acts).then_some(true) };
         // A server in an older term may have crashed. A record of its own disproves that only if all records have one true order.
         let current =
-            watched || standing.term == self.term || acts && self.account.system == LogFormat::EtcdTrace;
-        let has_votes = self.replay.has_every_vote(server, standing.term);
+            watched || state.term == self.term || acts && self.cluster_log.system == LogFormat::EtcdTrace;
+        let has_votes = self.replay.has_every_vote(server, state.term);
 
         PartialServerState {
             up,
             role: if down {
                 Some(None)
             } else {
-                standing.role.filter(|_| current).map(RoleName::from).map(Some)
+                state.role.filter(|_| current).map(RoleName::from).map(Some)
             },
-            term: told(ServerStateField::Term).then_some(standing.term),
-            vote: standing.vote.map(id).or(has_votes.then_some(None)),
-            leader: if down { Some(None) } else { standing.leader.filter(|_| current).map(id) },
-            last: standing.last,
-            commit: standing.commit.filter(|_| told(ServerStateField::Commit)),
+            term: is_known(ServerStateField::Term).then_some(state.term),
+            vote: state.vote.map(id).or(has_votes.then_some(None)),
+            leader: if down { Some(None) } else { state.leader.filter(|_| current).map(id) },
+            last: state.last,
+            commit: state.commit.filter(|_| is_known(ServerStateField::Commit)),
             voters: self.servers[server as usize].voters,
         }
     }
@@ -195,12 +195,12 @@ impl PartialClusterState for LogGoalEvidence<'_> {
     }
 
     fn leader_of(&self, term: u64) -> Option<Option<ServerId>> {
-        let unreached = self.account.system.reports_terms() && term > self.term;
+        let unreached = self.cluster_log.system.reports_terms() && term > self.term;
         self.replay.leader_of(term).map(|leader| id(leader.server)).or(unreached.then_some(None))
     }
 
     fn committed(&self, index: u64) -> PartialCommitInfo {
-        let has_commits = self.account.files.iter().any(|file| file.system.reports_log_positions());
+        let has_commits = self.cluster_log.files.iter().any(|file| file.system.reports_log_positions());
         match self.commits.binary_search_by_key(&index, |(index, _)| *index) {
             Ok(place) => self.commits[place].1,
             _ if (1..=self.commit).contains(&index) => {

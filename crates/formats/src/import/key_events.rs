@@ -31,20 +31,20 @@ pub struct ImportedKeyEvent {
 
 /// Returns all key events of an imported log.
 #[must_use]
-pub fn key_events(account: &ClusterLog) -> Vec<ImportedKeyEvent> {
-    first_and_last_key_events(account, usize::MAX).0
+pub fn key_events(cluster_log: &ClusterLog) -> Vec<ImportedKeyEvent> {
+    first_and_last_key_events(cluster_log, usize::MAX).0
 }
 
 /// Returns the first and the last `kept` key events, and the number omitted between them. Omitted events take
 /// no memory.
 #[must_use]
-pub fn first_and_last_key_events(account: &ClusterLog, kept: usize) -> (Vec<ImportedKeyEvent>, usize) {
-    let (told, started, configurations, trying) = Default::default();
+pub fn first_and_last_key_events(cluster_log: &ClusterLog, kept: usize) -> (Vec<ImportedKeyEvent>, usize) {
+    let (reported, started, configurations, trying) = Default::default();
     let mut teller = KeyEventCollector {
-        account,
+        cluster_log,
         lines: Vec::new(),
         left_out: 0,
-        reported: told,
+        reported,
         started,
         configurations,
         trying,
@@ -53,16 +53,16 @@ pub fn first_and_last_key_events(account: &ClusterLog, kept: usize) -> (Vec<Impo
         run: None,
     };
 
-    let leaders = account.leaders();
+    let leaders = cluster_log.leaders();
     let by_votes: BTreeSet<usize> = crate::collections::collect_by_insertion(
         leaders.values().filter(|leader| leader.by_votes).map(|leader| leader.fact),
     );
 
-    replay(account, |state, number, fact| {
+    replay(cluster_log, |state, number, fact| {
         if by_votes.contains(&number)
             && let LogFactKind::Entry { last: IndexAndTerm { term, .. }, .. } = fact.what
         {
-            let leader = account.name(leaders[&term].server);
+            let leader = cluster_log.name(leaders[&term].server);
             teller.line(number, say!("foreign-led-by-votes", leader, term));
         }
         teller.add_fact(state, number, fact);
@@ -76,7 +76,7 @@ pub fn first_and_last_key_events(account: &ClusterLog, kept: usize) -> (Vec<Impo
 }
 
 struct KeyEventCollector<'a> {
-    account: &'a ClusterLog,
+    cluster_log: &'a ClusterLog,
     lines: Vec<ImportedKeyEvent>,
     left_out: usize,
     /// The events reported so far. Several files and servers may mention the same one.
@@ -110,7 +110,7 @@ struct ConfigurationTracker<'a> {
     /// Each server's current configuration in each file format.
     current: BTreeMap<(ServerIndex, LogFormat), &'a [ServerIndex]>,
     entered: BTreeMap<(ServerIndex, LogFormat, &'a [ServerIndex]), u32>,
-    told: BTreeSet<(&'a [ServerIndex], u32)>,
+    reported: BTreeSet<(&'a [ServerIndex], u32)>,
 }
 
 impl<'a> ConfigurationTracker<'a> {
@@ -120,7 +120,7 @@ impl<'a> ConfigurationTracker<'a> {
         }
         let times = self.entered.entry((server, system, voters)).or_default();
         *times += 1;
-        self.told.insert((voters, *times))
+        self.reported.insert((voters, *times))
     }
 }
 
@@ -160,7 +160,7 @@ impl<'a> KeyEventCollector<'a> {
         server: ServerIndex,
         words: &str,
     ) {
-        let name = self.account.name(server);
+        let name = self.cluster_log.name(server);
         let sentence = if let Some(term) = words.strip_prefix(ENTERING_CANDIDATE) {
             self.trying.insert(server);
             let term = term.trim_start_matches(": term=");
@@ -179,7 +179,7 @@ impl<'a> KeyEventCollector<'a> {
             {
                 return;
             }
-            let cause = known.describe(self.account, words);
+            let cause = known.describe(self.cluster_log, words);
             self.line(number, say!("foreign-states-cause", server = name, cause = cause.clone()));
             self.cause = Some((server, known.2, cause));
             return;
@@ -194,19 +194,19 @@ impl<'a> KeyEventCollector<'a> {
         let has_cause =
             matches!(self.cause, Some((own, ElectionConsequence::SteppingDown, _)) if own == server);
         let has_tried = self.trying.remove(&server);
-        let sentence = say!("foreign-follows-again", server = self.account.name(server), has_tried);
+        let sentence = say!("foreign-follows-again", server = self.cluster_log.name(server), has_tried);
         (has_tried || has_cause).then(|| self.with_cause(server, ElectionConsequence::SteppingDown, sentence))
     }
 
     fn add_fact(&mut self, state: &ReconstructedServer, number: usize, fact: &'a LogFact) {
-        let account = self.account;
-        let server = account.name(fact.server);
+        let cluster_log = self.cluster_log;
+        let server = cluster_log.name(fact.server);
         if let Some(rollback) = state.rollback(&fact.what) {
             // After a rollback the same terms recur, so report their events again.
             self.reported.clear();
-            self.line(number, rollback.describe(account, fact.server));
+            self.line(number, rollback.describe(cluster_log, fact.server));
         }
-        if let Some(words) = server_remark(account, fact) {
+        if let Some(words) = server_remark(cluster_log, fact) {
             return self.add_server_remark(state, number, fact.server, words);
         }
         if matches!(fact.what, LogFactKind::Started | LogFactKind::Role { role: ImportedRole::Leader, .. }) {
@@ -222,7 +222,7 @@ impl<'a> KeyEventCollector<'a> {
                 if self.reported.insert(ReportedEventKey::Election(fact.server, *term)) =>
             {
                 // Only hashicorp/raft needs this. Other logs go on to name the winner of the election.
-                if account.system == LogFormat::Hashicorp {
+                if cluster_log.system == LogFormat::Hashicorp {
                     self.trying.insert(fact.server);
                 }
                 self.with_cause(
@@ -255,13 +255,18 @@ impl<'a> KeyEventCollector<'a> {
             LogFactKind::Follows { term, leader }
                 if self.reported.insert(ReportedEventKey::Leader(*term, *leader)) =>
             {
-                say!("foreign-follows", server, term = term.to_string(), leader = account.name(*leader))
+                say!("foreign-follows", server, term = term.to_string(), leader = cluster_log.name(*leader))
             }
             LogFactKind::Vote { term, candidate, .. }
                 if *candidate != fact.server
                     && self.reported.insert(ReportedEventKey::Vote(fact.server, *term, *candidate)) =>
             {
-                say!("foreign-votes", server, term = term.to_string(), candidate = account.name(*candidate))
+                say!(
+                    "foreign-votes",
+                    server,
+                    term = term.to_string(),
+                    candidate = cluster_log.name(*candidate)
+                )
             }
             LogFactKind::Refused { term, candidate }
                 if self.reported.insert(ReportedEventKey::Refusal(fact.server, *term, *candidate)) =>
@@ -270,7 +275,7 @@ impl<'a> KeyEventCollector<'a> {
                     "foreign-refuses",
                     server,
                     term = term.to_string(),
-                    candidate = account.name(*candidate)
+                    candidate = cluster_log.name(*candidate)
                 );
                 self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
             }
@@ -282,7 +287,7 @@ impl<'a> KeyEventCollector<'a> {
                     *granted,
                 )) =>
             {
-                let candidate = account.name(*candidate);
+                let candidate = cluster_log.name(*candidate);
                 let sentence =
                     say!("foreign-pre-vote", granted = *granted, server, term = term.to_string(), candidate);
                 self.with_cause(fact.server, ElectionConsequence::Refusal, sentence)
@@ -299,7 +304,7 @@ impl<'a> KeyEventCollector<'a> {
             }
             // Other systems mention only now and then what has long been committed.
             LogFactKind::Commit { index }
-                if *index > self.commit && account.system_of(fact).reports_log_positions() =>
+                if *index > self.commit && cluster_log.system_of(fact).reports_log_positions() =>
             {
                 // Entries before the log's beginning were committed in files that were not supplied.
                 if !state.log.is_empty() && self.commit < state.log.base {
@@ -315,17 +320,17 @@ impl<'a> KeyEventCollector<'a> {
                 return;
             }
             LogFactKind::Voters { voters }
-                if self.configurations.should_report(fact.server, account.system_of(fact), voters) =>
+                if self.configurations.should_report(fact.server, cluster_log.system_of(fact), voters) =>
             {
-                let voters = all(voters.iter().map(|voter| account.name(*voter)));
+                let voters = all(voters.iter().map(|voter| cluster_log.name(*voter)));
                 say!("foreign-voters", server, voters)
             }
-            LogFactKind::Transfer { to } => say!("foreign-transfers", server, to = account.name(*to)),
+            LogFactKind::Transfer { to } => say!("foreign-transfers", server, to = cluster_log.name(*to)),
             LogFactKind::Left if self.reported.insert(ReportedEventKey::Left(fact.server)) => {
                 say!("foreign-leaves", server)
             }
             LogFactKind::Crashed => say!("foreign-crashes", server),
-            LogFactKind::Partition { groups } => partition(account, groups),
+            LogFactKind::Partition { groups } => partition(cluster_log, groups),
             LogFactKind::Remark { text } => say!("foreign-remark", text = printable(text).as_ref()),
             LogFactKind::Event { text, .. } => say!("foreign-event", server, text = printable(text).as_ref()),
             _ => return,
@@ -345,7 +350,7 @@ impl<'a> KeyEventCollector<'a> {
         self.commit = index;
         let sentence = say!(
             "foreign-commits",
-            server = self.account.name(server),
+            server = self.cluster_log.name(server),
             count = index - from + 1,
             from,
             to = index
@@ -355,8 +360,9 @@ impl<'a> KeyEventCollector<'a> {
     }
 }
 
-fn partition(account: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedText {
-    let names = |group: &[ServerIndex]| group.iter().map(|server| account.name(*server)).collect::<Vec<_>>();
+fn partition(cluster_log: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedText {
+    let names =
+        |group: &[ServerIndex]| group.iter().map(|server| cluster_log.name(*server)).collect::<Vec<_>>();
     match groups {
         [] => say!("foreign-heals"),
         _ => say!(
@@ -369,31 +375,31 @@ fn partition(account: &ClusterLog, groups: &[Box<[ServerIndex]>]) -> LocalizedTe
 /// Returns caveats about an imported log: what its format can't show, which clocks were corrected, and which
 /// servers lost data.
 #[must_use]
-pub fn notes(account: &ClusterLog) -> Vec<LocalizedText> {
-    let has = |system| account.files.iter().any(|file| file.system == system);
+pub fn notes(cluster_log: &ClusterLog) -> Vec<LocalizedText> {
+    let has = |system| cluster_log.files.iter().any(|file| file.system == system);
     let unseen = match has(LogFormat::EtcdWal) && has(LogFormat::EtcdLog) {
         true => say!("foreign-unseen-by-both"),
-        false => say!("foreign-unseen", system = account.system.message_key()),
+        false => say!("foreign-unseen", system = cluster_log.system.message_key()),
     };
     let clock = |shift: &ClockCorrection| {
         let by = TextArgument::Time(shift.by_us.unsigned_abs());
-        say!("foreign-clock", server = account.name(shift.server), by)
+        say!("foreign-clock", server = cluster_log.name(shift.server), by)
     };
-    let rollbacks = rollbacks(account).into_iter().take(ROLLBACKS_SHOWN).map(|(fact, rollback)| {
-        let fact = &account.facts[fact];
+    let rollbacks = rollbacks(cluster_log).into_iter().take(ROLLBACKS_SHOWN).map(|(fact, rollback)| {
+        let fact = &cluster_log.facts[fact];
         say!(
             "foreign-rollback-note",
-            cause = rollback.describe(account, fact.server),
-            place = account.place(fact)
+            cause = rollback.describe(cluster_log, fact.server),
+            place = cluster_log.place(fact)
         )
     });
 
-    account
+    cluster_log
         .limit()
         .into_iter()
         .map(|limit| say!("foreign-limit-note", limit))
         .chain([unseen])
-        .chain(account.clocks.iter().map(clock))
+        .chain(cluster_log.clocks.iter().map(clock))
         .chain(rollbacks)
         .collect()
 }
@@ -401,22 +407,22 @@ pub fn notes(account: &ClusterLog) -> Vec<LocalizedText> {
 /// Returns an error message with advice if the logs say nothing about Raft. Such files must never pass the
 /// checks.
 #[must_use]
-pub fn nothing_read(accounts: &[ClusterLog]) -> Option<LocalizedText> {
+pub fn nothing_read(cluster_logs: &[ClusterLog]) -> Option<LocalizedText> {
     let is_start = |fact: &LogFact| {
         matches!(
             fact.what,
             LogFactKind::Started | LogFactKind::Voters { .. } | LogFactKind::LogEnd { index: 0 }
         )
     };
-    let says_something = |account: &ClusterLog| {
-        !account.facts.iter().all(|fact| is_start(fact) || server_remark(account, fact).is_some())
-            || !rollbacks(account).is_empty()
+    let says_something = |cluster_log: &ClusterLog| {
+        !cluster_log.facts.iter().all(|fact| is_start(fact) || server_remark(cluster_log, fact).is_some())
+            || !rollbacks(cluster_log).is_empty()
     };
-    if accounts.iter().any(says_something) {
+    if cluster_logs.iter().any(says_something) {
         return None;
     }
 
-    let files = || accounts.iter().flat_map(|account| &account.files);
+    let files = || cluster_logs.iter().flat_map(|cluster_log| &cluster_log.files);
     let damaged = files().find_map(|file| Some((file, file.damage.first()?)));
     Some(match (damaged, files().next()) {
         (Some((file, damage)), _) => {
@@ -430,7 +436,7 @@ pub fn nothing_read(accounts: &[ClusterLog]) -> Option<LocalizedText> {
         (_, Some(file)) => {
             let why =
                 say!("foreign-nothing-read", kind = file.system.file(), system = file.system.message_key());
-            accounts
+            cluster_logs
                 .iter()
                 .flat_map(remarks)
                 .take(REMARKS_SHOWN)
@@ -441,9 +447,9 @@ pub fn nothing_read(accounts: &[ClusterLog]) -> Option<LocalizedText> {
 }
 
 /// Returns the servers' own log messages among the first and last key events, each with its source location.
-fn remarks(account: &ClusterLog) -> impl Iterator<Item = LocalizedText> {
-    let lines = first_and_last_key_events(account, REMARKS_SHOWN).0.into_iter();
-    lines.filter(|line| server_remark(account, &account.facts[line.fact]).is_some()).map(|line| {
-        say!("foreign-damage", place = account.place(&account.facts[line.fact]), what = line.sentence)
+fn remarks(cluster_log: &ClusterLog) -> impl Iterator<Item = LocalizedText> {
+    let lines = first_and_last_key_events(cluster_log, REMARKS_SHOWN).0.into_iter();
+    lines.filter(|line| server_remark(cluster_log, &cluster_log.facts[line.fact]).is_some()).map(|line| {
+        say!("foreign-damage", place = cluster_log.place(&cluster_log.facts[line.fact]), what = line.sentence)
     })
 }

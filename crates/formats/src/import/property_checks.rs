@@ -78,10 +78,10 @@ pub enum LogVerdict {
 
 /// Runs every check, in the order of [`LogCheck::ALL`].
 #[must_use]
-pub fn judge(account: &ClusterLog) -> Vec<LogCheckResult> {
-    let leaders = account.leaders();
+pub fn judge(cluster_log: &ClusterLog) -> Vec<LogCheckResult> {
+    let leaders = cluster_log.leaders();
     let mut judge = LogChecker {
-        account,
+        cluster_log,
         leaders: &leaders,
         found: BTreeMap::new(),
         compared: BTreeMap::new(),
@@ -91,15 +91,15 @@ pub fn judge(account: &ClusterLog) -> Vec<LogCheckResult> {
         beyond: BTreeMap::new(),
     };
 
-    let states = replay(account, |state, number, fact| judge.check_fact(state, number, fact));
+    let states = replay(cluster_log, |state, number, fact| judge.check_fact(state, number, fact));
     judge.check_commits_beyond_log(&states);
     judge.check_leader_completeness();
 
     let mut judgements: Vec<LogCheckResult> =
         LogCheck::ALL.into_iter().map(|question| judge.answer(question)).collect();
     if judgements.iter().any(|judgement| judgement.verdict == LogVerdict::Violated) {
-        let rollbacks = rollbacks(account);
-        judgements.iter_mut().for_each(|judgement| blame_rollback(judgement, account, &rollbacks));
+        let rollbacks = rollbacks(cluster_log);
+        judgements.iter_mut().for_each(|judgement| blame_rollback(judgement, cluster_log, &rollbacks));
     }
     judgements
 }
@@ -108,14 +108,14 @@ pub fn judge(account: &ClusterLog) -> Vec<LogCheckResult> {
 /// a loss on the violating server.
 fn blame_rollback(
     judgement: &mut LogCheckResult,
-    account: &ClusterLog,
+    cluster_log: &ClusterLog,
     rollbacks: &[(usize, ServerRollback)],
 ) {
     let Some(&shown) = judgement.facts.iter().max() else { return };
     let earlier = rollbacks.iter().filter(|(fact, _)| *fact <= shown);
-    let server = |fact: usize| account.facts[fact].server;
+    let server = |fact: usize| cluster_log.facts[fact].server;
     if let Some(&(fact, rollback)) = earlier.max_by_key(|(fact, _)| server(*fact) == server(shown)) {
-        let cause = rollback.describe(account, server(fact));
+        let cause = rollback.describe(cluster_log, server(fact));
         let violation = judgement.sentence.clone();
         judgement.sentence = say!("foreign-after-rollback", cause, violation);
         judgement.facts.insert(0, fact);
@@ -123,7 +123,7 @@ fn blame_rollback(
 }
 
 struct LogChecker<'a> {
-    account: &'a ClusterLog,
+    cluster_log: &'a ClusterLog,
     leaders: &'a BTreeMap<u64, ImportedLeader>,
     /// The first violation found by each check.
     found: BTreeMap<LogCheck, (LocalizedText, Vec<usize>)>,
@@ -170,11 +170,11 @@ const ORDER: LogCheck = LogCheck::Property(Property::Order);
 
 impl<'a> LogChecker<'a> {
     fn name(&self, server: ServerIndex) -> &'a str {
-        self.account.name(server)
+        self.cluster_log.name(server)
     }
 
     fn server(&self, fact: usize) -> &'a str {
-        self.name(self.account.facts[fact].server)
+        self.name(self.cluster_log.facts[fact].server)
     }
 
     /// Counts one more case that a check has examined.
@@ -202,7 +202,7 @@ impl<'a> LogChecker<'a> {
 
         // Only files that record the disk prove that a value was persisted. In other logs, a crash may
         // legally undo it.
-        let is_a_log = self.account.system_of(fact).records_disk_state();
+        let is_a_log = self.cluster_log.system_of(fact).records_disk_state();
         if is_a_log && let Some(term) = fact.what.term() {
             self.count(MONOTONE);
             if term < state.term {
@@ -244,7 +244,7 @@ impl<'a> LogChecker<'a> {
 
     fn check_vote(&mut self, number: usize, term: u64, candidate: ServerIndex) {
         self.count(ONE_VOTE);
-        let voter = self.account.facts[number].server;
+        let voter = self.cluster_log.facts[number].server;
         let (first, fact) = *self.votes.entry((voter, term)).or_insert((candidate, number));
         if first != candidate {
             let itself = match voter {
@@ -280,7 +280,7 @@ impl<'a> LogChecker<'a> {
 
     fn check_entry(&mut self, state: &ReconstructedServer, number: usize, last: IndexAndTerm, content: u64) {
         let IndexAndTerm { index, term } = last;
-        let server = self.account.facts[number].server;
+        let server = self.cluster_log.facts[number].server;
         let is_leader = self.leads(server, state.term);
         self.count(SAFETY);
         if is_leader {
@@ -313,7 +313,7 @@ impl<'a> LogChecker<'a> {
 
     /// Checks that a server may delete its entries from `index` on.
     fn check_truncation(&mut self, state: &ReconstructedServer, number: usize, index: u64) {
-        let server = self.account.facts[number].server;
+        let server = self.cluster_log.facts[number].server;
         if self.leads(server, state.term) {
             self.count(APPEND_ONLY);
             let leader = self.name(server);
@@ -360,7 +360,7 @@ impl<'a> LogChecker<'a> {
     }
 
     fn check_commit(&mut self, state: &ReconstructedServer, number: usize, index: u64) {
-        let server = self.account.facts[number].server;
+        let server = self.cluster_log.facts[number].server;
         self.count(MONOTONE);
         if index < state.commit {
             let server = self.name(server);
@@ -431,18 +431,18 @@ impl<'a> LogChecker<'a> {
             let Some((_, index)) = until.range(..term).next_back() else { return };
             lacking.push((server, term, *index, state.log.term(*index), state.log.last(), number));
         };
-        let account = self.account;
+        let cluster_log = self.cluster_log;
         let leads = |server, term| self.leaders.get(&term).is_some_and(|leader| leader.server == server);
         // Where etcd's log begins in the middle of a term, nothing shows how it was at the election.
         let is_unknown = |state: &ReconstructedServer| {
-            account.system == LogFormat::EtcdWal && state.log.is_empty() && state.log.base == 0
+            cluster_log.system == LogFormat::EtcdWal && state.log.is_empty() && state.log.base == 0
         };
         let own_begun = |state: &ReconstructedServer, term| {
             state.log.term(state.log.last()) == Some(term) || is_unknown(state)
         };
 
-        let states = replay(account, |state, number, fact| {
-            if !account.system_of(fact).records_disk_state() {
+        let states = replay(cluster_log, |state, number, fact| {
+            if !cluster_log.system_of(fact).records_disk_state() {
                 return;
             }
             match fact.what {
@@ -465,7 +465,7 @@ impl<'a> LogChecker<'a> {
 
         for ((server, system), state) in &states {
             if system.records_disk_state() && leads(*server, state.term) && !own_begun(state, state.term) {
-                let last = account.facts.iter().rposition(|fact| fact.server == *server).unwrap_or(0);
+                let last = cluster_log.facts.iter().rposition(|fact| fact.server == *server).unwrap_or(0);
                 elected(state, *server, state.term, last);
             }
         }
@@ -494,7 +494,7 @@ impl<'a> LogChecker<'a> {
         };
         let (verdict, sentence, facts) = match self.found.remove(&question) {
             Some((sentence, facts)) => (LogVerdict::Violated, sentence, facts),
-            None if let Some(limit) = self.account.limit() => (LogVerdict::Unknown, limit, Vec::new()),
+            None if let Some(limit) = self.cluster_log.limit() => (LogVerdict::Unknown, limit, Vec::new()),
             None if compared > 0 => {
                 (LogVerdict::Held, say!("foreign-compared", question = word, count = compared), Vec::new())
             }
@@ -505,7 +505,7 @@ impl<'a> LogChecker<'a> {
 
     /// Describes the data that the files lack for this check.
     fn missing(&self, question: LogCheck) -> LocalizedText {
-        let has = |what: fn(&LogFactKind) -> bool| self.account.facts.iter().any(|fact| what(&fact.what));
+        let has = |what: fn(&LogFactKind) -> bool| self.cluster_log.facts.iter().any(|fact| what(&fact.what));
         let entries = has(|what| matches!(what, LogFactKind::Entry { .. }));
         let missing = match question {
             ELECTION_SAFETY => "leaders",

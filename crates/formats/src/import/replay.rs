@@ -251,7 +251,7 @@ impl ReconstructedServer {
 /// A server has a separate state for each file format, because the order of facts is exact only within one
 /// format.
 pub(super) struct ClusterLogReplay<'a> {
-    account: &'a ClusterLog,
+    cluster_log: &'a ClusterLog,
     leaders: BTreeMap<u64, ImportedLeader>,
     states: ReconstructedServers,
     /// The groups into which the network is split.
@@ -263,10 +263,10 @@ pub(super) struct ClusterLogReplay<'a> {
 pub(super) type ReconstructedServers = BTreeMap<(ServerIndex, LogFormat), ReconstructedServer>;
 
 impl<'a> ClusterLogReplay<'a> {
-    pub(super) fn of(account: &'a ClusterLog) -> ClusterLogReplay<'a> {
+    pub(super) fn of(cluster_log: &'a ClusterLog) -> ClusterLogReplay<'a> {
         ClusterLogReplay {
-            account,
-            leaders: account.leaders(),
+            cluster_log,
+            leaders: cluster_log.leaders(),
             states: ReconstructedServers::new(),
             groups: &[],
             next: 0,
@@ -276,8 +276,8 @@ impl<'a> ClusterLogReplay<'a> {
     /// Calls `see` with the next fact and its server's prior state, then applies the fact. Returns `false` at
     /// the end.
     pub(super) fn step(&mut self, see: &mut dyn FnMut(&ReconstructedServer, usize, &'a LogFact)) -> bool {
-        let Some(fact) = self.account.facts.get(self.next) else { return false };
-        let file = &self.account.files[fact.file as usize];
+        let Some(fact) = self.cluster_log.facts.get(self.next) else { return false };
+        let file = &self.cluster_log.files[fact.file as usize];
         let state = self.states.entry((fact.server, file.system)).or_default();
         if state.file.replace(fact.file) != Some(fact.file) && file.follows_gap() {
             state.log = ReconstructedLog::default();
@@ -342,8 +342,8 @@ impl<'a> ClusterLogReplay<'a> {
     pub(super) fn server_state(&self, server: ServerIndex) -> ImportedServerState {
         let own = || self.of_server(server).map(|(_, state)| state);
         let term = own().map(|state| state.term).max().unwrap_or(0);
-        let of_term = |told: Option<(u64, ServerIndex)>| {
-            told.filter(|(other, _)| *other == term).map(|(_, server)| server)
+        let of_term = |known: Option<(u64, ServerIndex)>| {
+            known.filter(|(other, _)| *other == term).map(|(_, server)| server)
         };
         let role = own().filter(|state| state.term == term).find_map(|state| state.role);
 
@@ -382,11 +382,11 @@ impl<'a> ClusterLogReplay<'a> {
     }
 
     /// Returns the facts from which each field of a server's current state is known.
-    pub(super) fn sources(&self, standing: &ImportedServerState) -> FieldSources {
-        let ImportedServerState { server, term, .. } = *standing;
+    pub(super) fn sources(&self, server_state: &ImportedServerState) -> FieldSources {
+        let ImportedServerState { server, term, .. } = *server_state;
         let own = || self.of_server(server).map(|(_, state)| state).filter(|state| state.term == term);
         let role = own().find(|state| state.role.is_some());
-        let elected = standing.leader.and(self.leaders.get(&term)).map(|leader| leader.fact);
+        let elected = server_state.leader.and(self.leaders.get(&term)).map(|leader| leader.fact);
         ServerStateField::ALL.map(|field| {
             let source = |state: &ReconstructedServer| state.sources[field as usize];
             match field {
@@ -423,10 +423,10 @@ impl<'a> ClusterLogReplay<'a> {
 
 /// Calls `see` with each fact and its server's prior state. Returns the final states.
 pub(super) fn replay<'a>(
-    account: &'a ClusterLog,
+    cluster_log: &'a ClusterLog,
     mut see: impl FnMut(&ReconstructedServer, usize, &'a LogFact),
 ) -> ReconstructedServers {
-    let mut replay = ClusterLogReplay::of(account);
+    let mut replay = ClusterLogReplay::of(cluster_log);
     while replay.step(&mut see) {}
     replay.states
 }
@@ -453,8 +453,8 @@ pub struct ImportedServerState {
 
 /// Returns each server's known state at the end of the log.
 #[must_use]
-pub fn final_states(account: &ClusterLog) -> Vec<ImportedServerState> {
-    let mut replay = ClusterLogReplay::of(account);
+pub fn final_states(cluster_log: &ClusterLog) -> Vec<ImportedServerState> {
+    let mut replay = ClusterLogReplay::of(cluster_log);
     while replay.step(&mut |_, _, _| {}) {}
-    (0..account.servers.len() as ServerIndex).map(|server| replay.server_state(server)).collect()
+    (0..cluster_log.servers.len() as ServerIndex).map(|server| replay.server_state(server)).collect()
 }

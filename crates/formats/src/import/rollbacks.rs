@@ -6,9 +6,9 @@ use super::replay::{ServerRollback, replay};
 use crate::i18n::{LocalizedText, say};
 
 /// Returns all rollbacks in order, each with the index of the fact that reveals it.
-pub(super) fn rollbacks(account: &ClusterLog) -> Vec<(usize, ServerRollback)> {
+pub(super) fn rollbacks(cluster_log: &ClusterLog) -> Vec<(usize, ServerRollback)> {
     let mut found = Vec::new();
-    replay(account, |state, number, fact| {
+    replay(cluster_log, |state, number, fact| {
         found.extend(state.rollback(&fact.what).map(|rollback| (number, rollback)))
     });
     found
@@ -16,8 +16,8 @@ pub(super) fn rollbacks(account: &ClusterLog) -> Vec<(usize, ServerRollback)> {
 
 impl ServerRollback {
     /// Describes the rollback as a clause without a full stop.
-    pub(super) fn describe(self, account: &ClusterLog, server: ServerIndex) -> LocalizedText {
-        let server = account.name(server);
+    pub(super) fn describe(self, cluster_log: &ClusterLog, server: ServerIndex) -> LocalizedText {
+        let server = cluster_log.name(server);
         match self {
             ServerRollback::Term { was, is } => say!("foreign-back-in-lower-term", server, was, is),
             ServerRollback::Empty => say!("foreign-back-empty", server),

@@ -124,10 +124,10 @@ pub struct LogCheckView {
 
 /// Returns the title of an imported log: its system and cluster.
 #[must_use]
-pub fn title(account: &ClusterLog) -> LocalizedText {
-    let system = account.system.name();
-    let is_group = account.system.family() == LogFormat::Nats;
-    match account.cluster.as_deref() {
+pub fn title(cluster_log: &ClusterLog) -> LocalizedText {
+    let system = cluster_log.system.name();
+    let is_group = cluster_log.system.family() == LogFormat::Nats;
+    match cluster_log.cluster.as_deref() {
         Some(cluster) => {
             say!("foreign-title-cluster", is_group, system, cluster = printable(cluster).as_ref())
         }
@@ -167,30 +167,30 @@ pub fn describe_file(file: &ImportedFile) -> Vec<LocalizedText> {
 impl ClusterLogView {
     /// Builds the view of an imported log.
     #[must_use]
-    pub fn of(account: &ClusterLog) -> ClusterLogView {
-        ClusterLogView::with_goal(account, None)
+    pub fn of(cluster_log: &ClusterLog) -> ClusterLogView {
+        ClusterLogView::with_goal(cluster_log, None)
     }
 
     /// Builds the view, with an extra step for the first moment at which `goal` holds.
     #[must_use]
-    pub fn with_goal(account: &ClusterLog, goal: Option<&Goal>) -> ClusterLogView {
-        let judgements = judge(account);
-        let mut lines = lines(account, &judgements);
-        let goal = goal.map(|goal| find(account, &judgements, goal, &mut lines));
+    pub fn with_goal(cluster_log: &ClusterLog, goal: Option<&Goal>) -> ClusterLogView {
+        let judgements = judge(cluster_log);
+        let mut lines = lines(cluster_log, &judgements);
+        let goal = goal.map(|goal| find(cluster_log, &judgements, goal, &mut lines));
         // Add a final step, which shows the state after all remaining facts.
         lines.extend(
-            account.facts.len().checked_sub(1).map(|last| StepDescription::at(last, say!("foreign-end"))),
+            cluster_log.facts.len().checked_sub(1).map(|last| StepDescription::at(last, say!("foreign-end"))),
         );
 
-        let steps = steps(account, lines);
+        let steps = steps(cluster_log, lines);
         ClusterLogView {
-            title: title(account).into(),
-            servers: account.servers.iter().map(|named| named.name.clone()).collect(),
-            files: account.files.iter().flat_map(describe_file).map(String::from).collect(),
-            notes: notes(account).into_iter().map(String::from).collect(),
+            title: title(cluster_log).into(),
+            servers: cluster_log.servers.iter().map(|named| named.name.clone()).collect(),
+            files: cluster_log.files.iter().flat_map(describe_file).map(String::from).collect(),
+            notes: notes(cluster_log).into_iter().map(String::from).collect(),
             verdicts: verdicts(&judgements, &steps),
-            diagram: diagram(account, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
-            is_raft: account.system.reports_terms(),
+            diagram: diagram(cluster_log, &steps.iter().map(|step| step.fact).collect::<Vec<_>>()),
+            is_raft: cluster_log.system.reports_terms(),
             steps,
             goal,
         }
@@ -229,10 +229,10 @@ impl StepDescription {
 }
 
 /// Returns the key events and the violations, in order.
-fn lines(account: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDescription> {
-    let (story, left_out) = first_and_last_key_events(account, STEPS_KEPT);
+fn lines(cluster_log: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDescription> {
+    let (key_events, left_out) = first_and_last_key_events(cluster_log, STEPS_KEPT);
     let mut lines: Vec<StepDescription> =
-        story.into_iter().map(|line| StepDescription::at(line.fact, line.sentence)).collect();
+        key_events.into_iter().map(|line| StepDescription::at(line.fact, line.sentence)).collect();
     if let Some(line) = lines.get_mut(STEPS_KEPT) {
         line.left_out = left_out;
     }
@@ -250,7 +250,7 @@ fn lines(account: &ClusterLog, judgements: &[LogCheckResult]) -> Vec<StepDescrip
 
 /// Looks for a goal, and adds a line where it holds.
 fn find(
-    account: &ClusterLog,
+    cluster_log: &ClusterLog,
     judgements: &[LogCheckResult],
     goal: &Goal,
     lines: &mut Vec<StepDescription>,
@@ -260,45 +260,45 @@ fn find(
         lines.insert(step, StepDescription::at(fact, say!("foreign-goal-step", goal = goal.to_string())));
         step
     };
-    match find_goal(account, judgements, goal) {
+    match find_goal(cluster_log, judgements, goal) {
         Ok(sought) => {
-            GoalResultView { sentence: sought.sentence(account).into(), step: sought.fact.map(insert) }
+            GoalResultView { sentence: sought.sentence(cluster_log).into(), step: sought.fact.map(insert) }
         }
         Err(sentence) => GoalResultView { sentence, step: None },
     }
 }
 
 /// Replays the log to add the servers' states to each line.
-fn steps(account: &ClusterLog, lines: Vec<StepDescription>) -> Vec<ImportedStepView> {
-    let start = account.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
-    let mut replay = ClusterLogReplay::of(account);
+fn steps(cluster_log: &ClusterLog, lines: Vec<StepDescription>) -> Vec<ImportedStepView> {
+    let start = cluster_log.facts.iter().find_map(|fact| fact.at_us).unwrap_or(0);
+    let mut replay = ClusterLogReplay::of(cluster_log);
     let mut happened = 0;
-    let mut rows = vec![None; account.servers.len()];
+    let mut rows = vec![None; cluster_log.servers.len()];
 
     let step = |StepDescription { fact: number, violates, sentence, left_out }| {
-        let starts = happened <= number && account.facts[number].what == LogFactKind::Started;
+        let starts = happened <= number && cluster_log.facts[number].what == LogFactKind::Started;
         while happened <= number && replay.step(&mut |_, _, _| {}) {
             happened += 1;
         }
 
         let now = (0..).zip(&mut rows).filter_map(|(server, before)| {
-            let standing = replay.server_state(server);
+            let state = replay.server_state(server);
             let fault = (replay.is_down(server), replay.group(server));
-            let now = (replay.sources(&standing), standing, replay.last_entries(server, ENTRIES_KEPT), fault);
-            let (sources, standing, entries, (down, group)) =
+            let now = (replay.sources(&state), state, replay.last_entries(server, ENTRIES_KEPT), fault);
+            let (sources, state, entries, (down, group)) =
                 (before.as_ref() != Some(&now)).then(|| before.insert(now).clone())?;
-            let places = sources.map(|fact| Some(account.place(&account.facts[fact?]).into()));
-            Some(ImportedServerView { standing, entries, down, group, places: places.into() })
+            let places = sources.map(|fact| Some(cluster_log.place(&cluster_log.facts[fact?]).into()));
+            Some(ImportedServerView { standing: state, entries, down, group, places: places.into() })
         });
 
-        let fact = &account.facts[number];
+        let fact = &cluster_log.facts[number];
         ImportedStepView {
             fact: number,
             changed: now.collect(),
             at_us: fact.at_us.and_then(|at_us| at_us.checked_sub(start)?.try_into().ok()),
             server: fact.server,
             sentence: sentence.into(),
-            place: account.place(fact).into(),
+            place: cluster_log.place(fact).into(),
             starts,
             violates,
             left_out,

@@ -99,8 +99,8 @@ pub fn find_obstacle(examinee: SolutionUnderTest) -> Option<String> {
 /// the applied commands.
 fn compare_with_applied(trial: &LabTestRun) -> Option<String> {
     let host = trial.host();
-    host.servers.iter().find_map(|(server, seat)| {
-        let (state, applied) = (seat.state(), host.applied.log(*server));
+    host.servers.iter().find_map(|(server, server_state)| {
+        let (state, applied) = (server_state.state(), host.applied.log(*server));
         let commands = |log: &crate::raft::Log| {
             log.iter().map(|entry| command_number(&entry.payload)).collect::<Vec<_>>()
         };

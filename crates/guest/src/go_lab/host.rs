@@ -138,7 +138,7 @@ impl GoLabHost {
     fn take_step(
         &mut self,
         call: &GuestCall,
-        seat: &mut LabServerState,
+        server_state: &mut LabServerState,
         input: GoKitInput,
     ) -> Option<Vec<u64>> {
         let (server, at_us) = (call.server, call.world.now_us());
@@ -156,7 +156,7 @@ impl GoLabHost {
             .ok()?;
 
         let received = if let GoKitInput::Message(id) = input { self.calls.deliver(id) } else { None };
-        let sent = self.calls.send(server, seat.term(&answer), std::mem::take(&mut answer.sent));
+        let sent = self.calls.send(server, server_state.term(&answer), std::mem::take(&mut answer.sent));
         let mails: Vec<_> = sent.iter().filter_map(|id| Some(self.calls.get(*id)?.mail.clone())).collect();
         let input = match (input, received.clone()) {
             (GoKitInput::Start, _) => GuestInput::Start,
@@ -165,12 +165,12 @@ impl GoLabHost {
             _ => GuestInput::Timer(String::new()),
         };
 
-        let mut step = seat.step(input, &mut answer, mails, at_us, &mut self.elections);
+        let mut step = server_state.step(input, &mut answer, mails, at_us, &mut self.elections);
         let commands = answer.applied.iter().filter(|it| it.restore.is_none());
         step.effects.extend(commands.map(|it| GuestEffect::Apply(Index(unsigned(it.index)))));
 
         if !self.is_black_box {
-            self.judge(call, seat, &step, &answer);
+            self.judge(call, server_state, &step, &answer);
         }
         self.check_applied(server, &answer);
         if self.records && (!step.effects.is_empty() || !step.keeps_state() || !answer.applied.is_empty()) {
@@ -180,8 +180,14 @@ impl GoLabHost {
         Some(sent)
     }
 
-    fn judge(&mut self, call: &GuestCall, seat: &mut LabServerState, step: &GuestStep, answer: &GoKitAnswer) {
-        if let Some(why) = seat.find_obstacle(answer, step, self.calls.is_handling(step.server)) {
+    fn judge(
+        &mut self,
+        call: &GuestCall,
+        server_state: &mut LabServerState,
+        step: &GuestStep,
+        answer: &GoKitAnswer,
+    ) {
+        if let Some(why) = server_state.find_obstacle(answer, step, self.calls.is_handling(step.server)) {
             self.findings.obstacle.get_or_insert(why);
         }
         if let Some(method) = self.calls.unknown_method.take() {
@@ -193,7 +199,7 @@ impl GoLabHost {
         // Once one server's step could not be checked, the observations of the others are unreliable too.
         if self.findings.obstacle.is_none() {
             let servers = call.world.servers().len() as u8;
-            for finding in seat.judge(step, servers, self.saves, self.committed, &self.elections) {
+            for finding in server_state.judge(step, servers, self.saves, self.committed, &self.elections) {
                 self.record(finding);
             }
         }
@@ -233,12 +239,12 @@ impl GoLabHost {
 
     /// Returns the effect that schedules a server's next wake-up. `None` if it is already scheduled for that
     /// time.
-    fn set_timer(&self, seat: &mut LabServerState, now_us: u64) -> Option<raft::Effect> {
-        let latest_us = seat.woken_us + self.timing.scale_long(WAKE_MAX_US);
-        let due_us = seat.due_us.unwrap_or(latest_us).min(latest_us);
-        let due_us = due_us.max(seat.woken_us + self.timing.scale_short(WAKE_MIN_US)).max(now_us + 1);
+    fn set_timer(&self, server_state: &mut LabServerState, now_us: u64) -> Option<raft::Effect> {
+        let latest_us = server_state.woken_us + self.timing.scale_long(WAKE_MAX_US);
+        let due_us = server_state.due_us.unwrap_or(latest_us).min(latest_us);
+        let due_us = due_us.max(server_state.woken_us + self.timing.scale_short(WAKE_MIN_US)).max(now_us + 1);
         let length_us = due_us - now_us;
-        (seat.timer_us.replace(due_us) != Some(due_us))
+        (server_state.timer_us.replace(due_us) != Some(due_us))
             .then_some(raft::Effect::SetTimer(WAKE, TimerRange { min_us: length_us, max_us: length_us }))
     }
 }
@@ -255,32 +261,37 @@ impl GuestHost for GoLabHost {
         }
 
         let earlier = self.servers.remove(&server).filter(|_| input != GoKitInput::Start);
-        let mut seat = earlier.unwrap_or_else(|| {
+        let mut server_state = earlier.unwrap_or_else(|| {
             self.applied.restart(server);
             LabServerState::new(server, call.world.servers().len() as u8, self.is_black_box)
         });
         if matches!(input, GoKitInput::Start | GoKitInput::Wake) {
-            (seat.woken_us, seat.timer_us) = (now_us, None);
+            (server_state.woken_us, server_state.timer_us) = (now_us, None);
         }
 
         // Run overdue timers in a step of their own, so that their effects are not attributed to the input.
-        let is_behind = input != GoKitInput::Wake && seat.due_us.is_some_and(|due_us| due_us <= now_us);
+        let is_behind =
+            input != GoKitInput::Wake && server_state.due_us.is_some_and(|due_us| due_us <= now_us);
         let mut sent = Vec::new();
         for input in [GoKitInput::Wake, input].into_iter().skip(usize::from(self.is_black_box || !is_behind))
         {
             if !self.is_over() {
-                sent.extend(self.take_step(call, &mut seat, input)?);
+                sent.extend(self.take_step(call, &mut server_state, input)?);
             }
         }
 
-        let mut report =
-            seat.report(&call.world.servers()[server.slot()], &self.applied, self.saves, &self.elections);
-        report.effects.extend(self.set_timer(&mut seat, now_us));
+        let mut report = server_state.report(
+            &call.world.servers()[server.slot()],
+            &self.applied,
+            self.saves,
+            &self.elections,
+        );
+        report.effects.extend(self.set_timer(&mut server_state, now_us));
         report
             .effects
             .extend(self.calls.dispatch(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
 
-        self.servers.insert(server, seat);
+        self.servers.insert(server, server_state);
         if self.records {
             self.answers.0.push(RecordedGuestStep {
                 event: call.id,

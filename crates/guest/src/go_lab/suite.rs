@@ -124,7 +124,7 @@ impl<'a> LabTestSuite<'a> {
     pub fn test(
         &self,
         part: LabPart,
-        storms: Range<u64>,
+        run_numbers: Range<u64>,
         shrinks: bool,
         progress: &mut (dyn FnMut(u64) -> bool + Send),
     ) -> Result<LabTestOutcome, String> {
@@ -147,8 +147,8 @@ impl<'a> LabTestSuite<'a> {
         };
 
         for_seeds(
-            storms.clone(),
-            self.threads.min((storms.end - storms.start) as usize),
+            run_numbers.clone(),
+            self.threads.min((run_numbers.end - run_numbers.start) as usize),
             play,
             |seed, played| {
                 let Ok(LabRunSummary { findings, steps, simulated_us }) =
@@ -227,9 +227,9 @@ fn reproduce_failure(
     }
 
     let examinee = SolutionUnderTest { stops_at: Some(check), ..examinee };
-    let storm = LabFaultRun::sample(examinee, seed).0;
-    let storm = if shrinks { storm.shrink(examinee, check) } else { storm };
-    let trial = storm.replay(SolutionUnderTest { records: true, ..examinee });
+    let fault_run = LabFaultRun::sample(examinee, seed).0;
+    let fault_run = if shrinks { fault_run.shrink(examinee, check) } else { fault_run };
+    let trial = fault_run.replay(SolutionUnderTest { records: true, ..examinee });
 
     let end = trial.host().findings.end.clone().filter(|end| end.finding.check == check);
     let Some(end) = end else {

@@ -24,7 +24,7 @@ impl StepJudge<'_> {
 
         if after.term != before.term.next() || after.role == RoleName::Follower {
             let again = before.role == RoleName::Candidate && after.term == before.term;
-            let said = say!(
+            let message = say!(
                 "verdict-no-election",
                 server = self.me,
                 was = role(before.role),
@@ -33,18 +33,18 @@ impl StepJudge<'_> {
                 term = after.term,
                 next = before.term.next()
             );
-            let said = self.suggest_extension(said, "preVote", self.step.sends_pre_vote());
+            let message = self.suggest_extension(message, "preVote", self.step.sends_pre_vote());
             return self.report_error(
                 if again { JudgeCheck::NewElectionOnTimeout } else { JudgeCheck::StartElection },
-                said,
+                message,
             );
         }
 
         let term = after.term;
         if after.vote != Some(self.me) {
-            let said =
+            let message =
                 say!("verdict-no-vote-for-self", server = self.me, term, vote = server_or_nobody(after.vote));
-            self.report_error(JudgeCheck::VoteForSelf, said);
+            self.report_error(JudgeCheck::VoteForSelf, message);
         }
         self.add_obligation(ServerObligation::AskForVotes);
     }
@@ -79,8 +79,8 @@ impl StepJudge<'_> {
                 say!("verdict-early-win", server = self.me, term, tally = self.describe_votes()),
             );
         } else if self.step.wins() && before.role != RoleName::Candidate && !self.starts_election() {
-            let said = say!("verdict-win-without-candidacy", server = self.me, term);
-            self.report_error(JudgeCheck::DropStaleReplies, said);
+            let message = say!("verdict-win-without-candidacy", server = self.me, term);
+            self.report_error(JudgeCheck::DropStaleReplies, message);
         } else if self.step.wins() {
             self.add_obligation(ServerObligation::SendHeartbeat);
         } else if has_majority && after.role == RoleName::Candidate {
@@ -89,7 +89,7 @@ impl StepJudge<'_> {
     }
 
     /// Reports a win without a majority, and guesses which replies the server counted wrongly.
-    fn report_early_win(&mut self, voters: &BTreeSet<ServerId>, said: LocalizedText) {
+    fn report_early_win(&mut self, voters: &BTreeSet<ServerId>, message: LocalizedText) {
         let (ledger, majority) = (&self.observed, self.majority());
         let with = |more: &[ServerId]| voters.iter().chain(more).collect::<BTreeSet<_>>().len();
         let causes = [
@@ -102,11 +102,11 @@ impl StepJudge<'_> {
         match &possible[..] {
             [] => {
                 let is_plain = ledger.term.refusals.is_empty() && ledger.old_votes.is_empty();
-                let said = with_hint(said, say!("verdict-hint-majority", majority));
-                self.report_ambiguous_error(JudgeCheck::QuorumOfAll, usize::from(!is_plain), said);
+                let message = with_hint(message, say!("verdict-hint-majority", majority));
+                self.report_ambiguous_error(JudgeCheck::QuorumOfAll, usize::from(!is_plain), message);
             }
             [(check, _, hint), ..] => {
-                self.report_ambiguous_error(*check, possible.len() - 1, with_hint(said, hint.clone()))
+                self.report_ambiguous_error(*check, possible.len() - 1, with_hint(message, hint.clone()))
             }
         }
     }

@@ -11,7 +11,7 @@ use crate::verdict_text::say;
 impl StepJudge<'_> {
     pub(super) fn check_restored_state(&mut self) {
         let (disk, state) = (&self.step.before, &self.step.after);
-        let (check, said) = match () {
+        let (check, message) = match () {
             () if !matches!(self.step.input, GuestInput::Start) => return,
             () if state.role != RoleName::Follower => {
                 return self.report_error(
@@ -20,8 +20,8 @@ impl StepJudge<'_> {
                 );
             }
             () if state.commit > self.context.committed => {
-                let said = say!("verdict-started-with-commit", server = self.me, commit = state.commit);
-                return self.report_error(JudgeCheck::StartAsFollower, said);
+                let message = say!("verdict-started-with-commit", server = self.me, commit = state.commit);
+                return self.report_error(JudgeCheck::StartAsFollower, message);
             }
             () if state.term != disk.term => (
                 JudgeCheck::TermSurvivesCrash,
@@ -53,7 +53,7 @@ impl StepJudge<'_> {
             ),
             () => return,
         };
-        self.report_error(check, said);
+        self.report_error(check, message);
     }
 
     pub(super) fn check_persistence(&mut self) {
@@ -84,8 +84,8 @@ impl StepJudge<'_> {
             && common_prefix(&disk.log, log) < commit
             && !self.followers_are_majority(commit)
         {
-            let said = say!("verdict-counted-unsaved", server = self.me, commit, saved = terms(&disk.log));
-            self.report_error(JudgeCheck::LeaderCountsSelfWhenDurable, said);
+            let message = say!("verdict-counted-unsaved", server = self.me, commit, saved = terms(&disk.log));
+            self.report_error(JudgeCheck::LeaderCountsSelfWhenDurable, message);
         }
     }
 
@@ -137,13 +137,13 @@ impl StepJudge<'_> {
     fn check_overwrite(&mut self, new: &DurableState) {
         let (old, log) = (&self.step.disk, &self.step.after.log);
         if new.hard.term < old.hard.term || new.hard.term > self.step.after.term {
-            let said = say!(
+            let message = say!(
                 "verdict-saved-wrong-term",
                 server = self.me,
                 saved = new.hard.term,
                 own = self.step.after.term
             );
-            self.report_error(JudgeCheck::TermSurvivesCrash, said);
+            self.report_error(JudgeCheck::TermSurvivesCrash, message);
         } else if new.hard.term == old.hard.term && old.hard.voted_for.is_some() && new.hard != old.hard {
             let (old, vote) = (server_or_nobody(old.hard.voted_for), server_or_nobody(new.hard.voted_for));
             self.report_error(

@@ -93,8 +93,8 @@ impl StepJudge<'_> {
         self.observed.term.leader = Some(leader);
         self.observed.term.leader_commit = self.observed.term.leader_commit.max(append.leader_commit);
         if matches!(after.role, RoleName::Candidate | RoleName::PreCandidate) {
-            let said = say!("verdict-no-step-back", server = self.me, leader, term);
-            self.note_habit(JudgeCheck::CandidateStepsBack, MistakeConsequence::LikeLostMessage, said);
+            let message = say!("verdict-no-step-back", server = self.me, leader, term);
+            self.note_habit(JudgeCheck::CandidateStepsBack, MistakeConsequence::LikeLostMessage, message);
         }
 
         match before.log.term_at(prev_index) {
@@ -180,7 +180,7 @@ impl StepJudge<'_> {
         let expected = append.applied_to(&self.step.before.log);
         self.is_accepted = !is_refused && self.step.after.log == expected;
         if is_refused || !self.answers_append(true) && !append.entries.is_empty() {
-            let said = say!(
+            let message = say!(
                 "verdict-append-not-accepted",
                 server = self.me,
                 refused = is_refused,
@@ -190,12 +190,12 @@ impl StepJudge<'_> {
                 prev_term
             );
             if !self.is_accepted {
-                return self.report_error(JudgeCheck::AcceptMatchingEntries, said);
+                return self.report_error(JudgeCheck::AcceptMatchingEntries, message);
             }
             self.add_obligation(ServerObligation::Reply(
                 self.step.number,
                 JudgeCheck::AcceptMatchingEntries,
-                said,
+                message,
             ));
         }
 
@@ -214,8 +214,8 @@ impl StepJudge<'_> {
             self.observed.term.verified.max(common_prefix(log, &expected).min(append.last_new()));
         let known = self.known_match(append);
         if let Some(claimed) = claimed.filter(|claimed| *claimed > known) {
-            let said = say!("verdict-match-overstated", server = self.me, claimed, leader, known);
-            self.report_error(JudgeCheck::MatchFromRequest, said);
+            let message = say!("verdict-match-overstated", server = self.me, claimed, leader, known);
+            self.report_error(JudgeCheck::MatchFromRequest, message);
         }
         self.check_follower_commit(append, known);
     }
@@ -232,7 +232,7 @@ impl StepJudge<'_> {
         let (before, log, leader) = (&self.step.before.log, &self.step.after.log, append.leader);
         let differs = common_prefix(log, expected).next();
         let is_old = log.get(differs).is_some() && log.get(differs) == before.get(differs);
-        let (check, said) = match append.conflict(before) {
+        let (check, message) = match append.conflict(before) {
             None if differs <= before.last_index() && log.get(differs).is_none() => {
                 let (first, last) = (differs, before.last_index());
                 (
@@ -266,26 +266,26 @@ impl StepJudge<'_> {
             after = terms(log),
             expected = terms(expected)
         );
-        self.report_error(check, with_hint(said, hint));
+        self.report_error(check, with_hint(message, hint));
     }
 
     fn check_follower_commit(&mut self, append: &ReceivedAppendEntries, known: Index) {
-        let (commit, told) = (self.step.after.commit, self.observed.term.leader_commit);
+        let (commit, leader_commit) = (self.step.after.commit, self.observed.term.leader_commit);
         if commit <= self.observed.commit {
-        } else if commit > told {
+        } else if commit > leader_commit {
             self.report_error(
                 JudgeCheck::CommitUpToLeaderCommit,
-                say!("verdict-commit-beyond-leader", server = self.me, commit, told),
+                say!("verdict-commit-beyond-leader", server = self.me, commit, told = leader_commit),
             );
         } else if commit > known {
             let (leader, last) = (append.leader, append.last_new());
-            let said = say!("verdict-commit-beyond-request", server = self.me, commit, leader, last);
+            let message = say!("verdict-commit-beyond-request", server = self.me, commit, leader, last);
             // This can't happen under a leader that always sends the whole rest of its log, so it is only a
             // note if a built-in leader sent the request.
             if self.context.is_from_guest || commit > self.step.after.log.last_index() {
-                self.report_error(JudgeCheck::CommitUpToLastNew, said);
+                self.report_error(JudgeCheck::CommitUpToLastNew, message);
             } else {
-                self.note_habit(JudgeCheck::CommitUpToLastNew, MistakeConsequence::SafeAmongOwnKind, said);
+                self.note_habit(JudgeCheck::CommitUpToLastNew, MistakeConsequence::SafeAmongOwnKind, message);
             }
         }
     }

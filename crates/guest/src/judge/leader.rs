@@ -28,11 +28,11 @@ impl StepJudge<'_> {
     pub(super) fn check_leader(&mut self) {
         let (before, after) = (&self.step.before, &self.step.after);
         let is_timer = matches!(self.step.input, GuestInput::Timer(_));
-        let has_reason = self.received_term().is_some_and(|told| told > before.term)
+        let has_reason = self.received_term().is_some_and(|received| received > before.term)
             || is_timer && self.context.uses.check_quorum
             || self.is_unknown_input();
         if before.leads() && !after.leads() && !has_reason {
-            let said = say!(
+            let message = say!(
                 "verdict-office-given-up",
                 server = self.me,
                 term = before.term,
@@ -42,7 +42,7 @@ impl StepJudge<'_> {
             let resigns = is_timer && after.role == RoleName::Follower;
             self.report_error(
                 JudgeCheck::LeaderKeepsOffice,
-                self.suggest_extension(said, "checkQuorum", resigns),
+                self.suggest_extension(message, "checkQuorum", resigns),
             );
             self.findings.rotate_right(1);
         }
@@ -108,13 +108,13 @@ impl StepJudge<'_> {
                     ),
                 );
             } else if *payload != Payload::Noop && command.take() != Some(payload) {
-                let said = say!("verdict-appended-unasked", server = self.me, index);
+                let message = say!("verdict-appended-unasked", server = self.me, index);
                 let hint = if self.is_unknown_input() {
                     say!("verdict-hint-forwarding")
                 } else {
                     say!("verdict-hint-no-op")
                 };
-                self.report_error(JudgeCheck::AppendCommand, with_hint(said, hint));
+                self.report_error(JudgeCheck::AppendCommand, with_hint(message, hint));
             }
         }
     }
@@ -159,14 +159,14 @@ impl StepJudge<'_> {
         let confirmed = self.observed.acknowledged(peer);
         let old = self.step.before.matched.get(&peer).copied().filter(|_| !self.step.wins());
         if let Some(old) = old.filter(|old| matched < *old) {
-            let said = say!(
+            let message = say!(
                 "verdict-match-falls",
                 server = self.me,
                 peer,
                 old = old.to_string(),
                 matched = matched.to_string()
             );
-            self.report_note(JudgeCheck::MatchIndexFalls, said);
+            self.report_note(JudgeCheck::MatchIndexFalls, message);
         }
 
         if matched <= confirmed.0 as i64 {
@@ -188,7 +188,7 @@ impl StepJudge<'_> {
             None => (JudgeCheck::MatchFromRequest, say!("verdict-cause-no-reply")),
         };
         let term = self.step.after.term;
-        let said = say!(
+        let message = say!(
             "verdict-match-too-high",
             server = self.me,
             peer,
@@ -197,7 +197,7 @@ impl StepJudge<'_> {
             confirmed,
             term
         );
-        self.report_error(check, said);
+        self.report_error(check, message);
     }
 
     fn check_next_index(&mut self, peer: ServerId, reply: Option<ReceivedAppendReply>) {
@@ -214,8 +214,9 @@ impl StepJudge<'_> {
         if let Some(ReceivedAppendReply { end, .. }) =
             reply.filter(|reply| confirms(reply) && next <= reply.end.0 as i64)
         {
-            let said = say!("verdict-next-not-raised", server = self.me, peer, next = next.to_string(), end);
-            self.note_habit(JudgeCheck::RaiseNextIndex, MistakeConsequence::Slow, said);
+            let message =
+                say!("verdict-next-not-raised", server = self.me, peer, next = next.to_string(), end);
+            self.note_habit(JudgeCheck::RaiseNextIndex, MistakeConsequence::Slow, message);
         }
 
         let old = self.step.before.next.get(&peer).copied().filter(|old| next < *old && !self.step.wins());
@@ -294,7 +295,7 @@ impl StepJudge<'_> {
             }
             Some(_) if holders.len() < self.majority() => {
                 let (count, servers) = (holders.len(), usize::from(self.context.servers));
-                let said = say!(
+                let message = say!(
                     "verdict-commit-without-majority",
                     server = self.me,
                     commit = *commit,
@@ -303,12 +304,12 @@ impl StepJudge<'_> {
                     count,
                     servers
                 );
-                self.report_error(JudgeCheck::CommitAfterQuorum, said);
+                self.report_error(JudgeCheck::CommitAfterQuorum, message);
             }
             Some(old) => {
-                let said =
+                let message =
                     say!("verdict-commit-of-old-term", server = self.me, commit = *commit, old, term = *term);
-                self.report_error(JudgeCheck::CommitOnlyCurrentTerm, said);
+                self.report_error(JudgeCheck::CommitOnlyCurrentTerm, message);
             }
         }
     }
@@ -326,16 +327,16 @@ impl StepJudge<'_> {
                 && !after.leads()
                 && !(is_earlier && before.leads())
             {
-                let said =
+                let message =
                     say!("verdict-sent-without-office", server = self.me, to = *to, role = role(after.role));
-                self.report_error(JudgeCheck::OnlyLeaderSends, said);
+                self.report_error(JudgeCheck::OnlyLeaderSends, message);
                 continue;
             }
 
             let sender = if is_earlier && mail.message.is_request() { before } else { after };
             let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
             if *term != sender.term && !is_as_then && mail.message.protocol() == MessageProtocol::Raft {
-                let said = say!(
+                let message = say!(
                     "verdict-sent-wrong-term",
                     server = self.me,
                     to = *to,
@@ -348,9 +349,13 @@ impl StepJudge<'_> {
                 let is_echo = matches!(body, MessageBody::AppendEntriesReply { asked, outcome, .. }
                     if asked == term && *outcome != AppendOutcome::Success);
                 if *term < sender.term && !mail.message.is_request() && !is_echo {
-                    self.note_habit(JudgeCheck::SendCurrentTerm, MistakeConsequence::LikeLostMessage, said);
+                    self.note_habit(
+                        JudgeCheck::SendCurrentTerm,
+                        MistakeConsequence::LikeLostMessage,
+                        message,
+                    );
                 } else {
-                    self.report_error(JudgeCheck::SendCurrentTerm, said);
+                    self.report_error(JudgeCheck::SendCurrentTerm, message);
                 }
             }
 
@@ -358,14 +363,14 @@ impl StepJudge<'_> {
                 MessageBody::RequestVote { last_index, last_term, .. } => {
                     let own = (sender.log.last_term(), sender.log.last_index());
                     if (*last_term, *last_index) != own {
-                        let said = say!(
+                        let message = say!(
                             "verdict-sent-wrong-last",
                             server = self.me,
                             last_index = *last_index,
                             last_term = *last_term,
                             end = last_entry(own)
                         );
-                        self.report_error(JudgeCheck::DescribeLastEntry, said);
+                        self.report_error(JudgeCheck::DescribeLastEntry, message);
                     }
                 }
                 _ => self.check_sent_entries(*to, body, sender),
@@ -385,7 +390,7 @@ impl StepJudge<'_> {
         let is_foreign = |(index, entry): &(u64, &Entry)| log.get(Index(*index)) != Some(entry);
         if log.term_at(*prev_index) != Some(*prev_term) {
             let (server, prev_index, prev_term) = (self.me, *prev_index, *prev_term);
-            let said = match log.term_at(prev_index) {
+            let message = match log.term_at(prev_index) {
                 Some(term) => say!("verdict-sent-wrong-previous", server, to, prev_index, prev_term, term),
                 None => say!(
                     "verdict-sent-missing-previous",
@@ -396,11 +401,11 @@ impl StepJudge<'_> {
                     end = last_entry((log.last_term(), log.last_index()))
                 ),
             };
-            self.report_error(JudgeCheck::DescribePreviousEntry, said);
+            self.report_error(JudgeCheck::DescribePreviousEntry, message);
         } else if let Some((index, _)) = (prev_index.0 + 1..).zip(entries.iter()).find(is_foreign) {
-            let said =
+            let message =
                 say!("verdict-sent-wrong-entries", server = self.me, to, prev_index = *prev_index, index);
-            self.report_error(JudgeCheck::SendOwnEntries, said);
+            self.report_error(JudgeCheck::SendOwnEntries, message);
         } else if leader_commit > commit {
             self.report_error(
                 JudgeCheck::SendCommitIndex,

@@ -187,35 +187,40 @@ pub fn judge(step: &GuestStep, context: JudgeContext, ledger: &mut ServerObserva
 }
 
 impl StepJudge<'_> {
-    fn report_error(&mut self, check: JudgeCheck, said: LocalizedText) {
-        self.report_ambiguous_error(check, 0, said);
+    fn report_error(&mut self, check: JudgeCheck, message: LocalizedText) {
+        self.report_ambiguous_error(check, 0, message);
     }
 
-    fn report_note(&mut self, check: JudgeCheck, said: LocalizedText) {
+    fn report_note(&mut self, check: JudgeCheck, message: LocalizedText) {
         self.findings.push(JudgeFinding {
             kind: FindingSeverity::Note,
-            ..JudgeFinding::new(check, self.me, said.into())
+            ..JudgeFinding::new(check, self.me, message.into())
         });
     }
 
-    fn note_habit(&mut self, check: JudgeCheck, cost: MistakeConsequence, said: LocalizedText) {
-        self.findings.push(JudgeFinding::new(check, self.me, said.into()).into_habit(cost));
+    fn note_habit(&mut self, check: JudgeCheck, cost: MistakeConsequence, message: LocalizedText) {
+        self.findings.push(JudgeFinding::new(check, self.me, message.into()).into_habit(cost));
     }
 
     /// Adds a hint on how to declare an extension such as PreVote, if the server appears to use it.
-    fn suggest_extension(&self, said: LocalizedText, extension: &str, looks_like_it: bool) -> LocalizedText {
+    fn suggest_extension(
+        &self,
+        message: LocalizedText,
+        extension: &str,
+        looks_like_it: bool,
+    ) -> LocalizedText {
         let (naming, line) =
             (format!("{:?}", self.context.naming), self.context.naming.declaration(extension));
         if looks_like_it {
-            with_hint(said, say!("verdict-hint-extension", extension, naming, line))
+            with_hint(message, say!("verdict-hint-extension", extension, naming, line))
         } else {
-            said
+            message
         }
     }
 
-    fn report_ambiguous_error(&mut self, check: JudgeCheck, doubt: usize, said: LocalizedText) {
+    fn report_ambiguous_error(&mut self, check: JudgeCheck, doubt: usize, message: LocalizedText) {
         self.findings
-            .push(JudgeFinding { ambiguity: doubt, ..JudgeFinding::new(check, self.me, said.into()) });
+            .push(JudgeFinding { ambiguity: doubt, ..JudgeFinding::new(check, self.me, message.into()) });
     }
 
     fn majority(&self) -> usize {

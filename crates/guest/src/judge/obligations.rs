@@ -78,19 +78,19 @@ impl StepJudge<'_> {
         }
 
         for open in std::mem::take(&mut self.observed.term.obligations) {
-            let Some((check, said)) = self.describe_unmet(&open.obligation) else { continue };
+            let Some((check, message)) = self.describe_unmet(&open.obligation) else { continue };
             if self.can_wait(&open) {
                 self.observed.term.obligations.push(open);
                 continue;
             }
 
             let ms = (self.step.at_us - open.since_us) / 1000;
-            let said = if ms > 0 { with_hint(said, say!("verdict-hint-overdue", ms)) } else { said };
+            let message = if ms > 0 { with_hint(message, say!("verdict-hint-overdue", ms)) } else { message };
             match open.obligation {
                 ServerObligation::SendHeartbeat => {
-                    self.note_habit(check, MistakeConsequence::EarlyElection, said)
+                    self.note_habit(check, MistakeConsequence::EarlyElection, message)
                 }
-                _ => self.report_error(check, said),
+                _ => self.report_error(check, message),
             }
         }
     }
@@ -115,8 +115,8 @@ impl StepJudge<'_> {
         };
 
         match (duty, role) {
-            (ServerObligation::Reply(id, check, said), _) => {
-                self.observed.open.iter().rev().any(|open| open.id == *id).then(|| (*check, said.clone()))
+            (ServerObligation::Reply(id, check, message), _) => {
+                self.observed.open.iter().rev().any(|open| open.id == *id).then(|| (*check, message.clone()))
             }
             (ServerObligation::AskForVotes, RoleName::Candidate) => {
                 let unasked = without(&self.observed.term.asked)?;

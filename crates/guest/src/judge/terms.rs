@@ -43,16 +43,16 @@ impl StepJudge<'_> {
             _ => self.is_unknown_input() || self.received_term() == Some(after),
         };
         if after > before && !has_cause {
-            let said = say!("verdict-term-without-cause", server = self.me, before, after);
-            self.report_error(JudgeCheck::TermOnlyByRule, said);
+            let explanation = say!("verdict-term-without-cause", server = self.me, before, after);
+            self.report_error(JudgeCheck::TermOnlyByRule, explanation);
         }
 
-        if let Some(told) = self.received_term().filter(|told| *told > before) {
-            self.check_higher_term(told);
+        if let Some(received) = self.received_term().filter(|received| *received > before) {
+            self.check_higher_term(received);
         }
     }
 
-    fn check_higher_term(&mut self, told: Term) {
+    fn check_higher_term(&mut self, received: Term) {
         let GuestInput::Message(mail) = &self.step.input else { return };
         let (before, after, from, kind) =
             (&self.step.before, &self.step.after, mail.message.from, mail.kind());
@@ -68,8 +68,14 @@ impl StepJudge<'_> {
         };
 
         if after.term == before.term && !may_ignore {
-            let said =
-                say!("verdict-term-not-adopted", server = self.me, term = after.term, from, kind, told);
+            let message = say!(
+                "verdict-term-not-adopted",
+                server = self.me,
+                term = after.term,
+                from,
+                kind,
+                told = received
+            );
             // Ignoring a reply, or a request that has to be refused anyway, is equivalent to losing the
             // message.
             let is_dropped = self.step.effects.is_empty() && self.step.keeps_state();
@@ -77,7 +83,7 @@ impl StepJudge<'_> {
                 return self.note_habit(
                     JudgeCheck::AdoptHigherTerm,
                     MistakeConsequence::LikeLostMessage,
-                    said,
+                    message,
                 );
             }
 
@@ -86,19 +92,19 @@ impl StepJudge<'_> {
                 has_leader && matches!(mail.message.body, MessageBody::RequestVote { .. }) && !self.grants();
             self.report_error(
                 JudgeCheck::AdoptHigherTerm,
-                self.suggest_extension(said, "stickiness", is_sticky),
+                self.suggest_extension(message, "stickiness", is_sticky),
             );
-        } else if after.term == told && after.role != RoleName::Follower && !self.is_unknown_input() {
-            let said = say!(
+        } else if after.term == received && after.role != RoleName::Follower && !self.is_unknown_input() {
+            let message = say!(
                 "verdict-no-step-down",
                 server = self.me,
                 role = role(after.role),
                 from,
                 kind,
                 term = before.term,
-                told
+                told = received
             );
-            self.report_error(JudgeCheck::StepDownOnHigherTerm, said);
+            self.report_error(JudgeCheck::StepDownOnHigherTerm, message);
         }
     }
 
@@ -110,9 +116,9 @@ impl StepJudge<'_> {
             Some(MessageBody::AppendEntries { leader_commit, .. }) => Some(*leader_commit),
             _ => None,
         };
-        if after < before && leader_commit.is_some_and(|told| told > before) {
-            let said = say!("verdict-commit-falls-by-min", server = self.me, before, after);
-            self.report_note(JudgeCheck::CommitFallsByMin, said);
+        if after < before && leader_commit.is_some_and(|received| received > before) {
+            let explanation = say!("verdict-commit-falls-by-min", server = self.me, before, after);
+            self.report_note(JudgeCheck::CommitFallsByMin, explanation);
         } else if after < before {
             self.report_error(
                 JudgeCheck::CommitNeverFalls,
@@ -122,8 +128,8 @@ impl StepJudge<'_> {
 
         let is_covered = leader_commit.is_some() || self.step.after.leads();
         if !is_covered && after > before.max(self.context.committed).max(self.observed.term.leader_commit) {
-            let said = say!("verdict-commit-without-leader", server = self.me, after);
-            self.report_error(JudgeCheck::CommitUpToLeaderCommit, said);
+            let explanation = say!("verdict-commit-without-leader", server = self.me, after);
+            self.report_error(JudgeCheck::CommitUpToLeaderCommit, explanation);
         }
         self.observed.commit = self.observed.commit.max(after);
     }
@@ -136,8 +142,8 @@ impl StepJudge<'_> {
 
             if index > commit.min(log.last_index()) {
                 let last = log.last_index();
-                let said = say!("verdict-applied-uncommitted", server = self.me, index, commit, last);
-                self.report_error(JudgeCheck::ApplyOnlyCommitted, said);
+                let message = say!("verdict-applied-uncommitted", server = self.me, index, commit, last);
+                self.report_error(JudgeCheck::ApplyOnlyCommitted, message);
             } else if index == Index(0) {
                 self.report_error(JudgeCheck::ApplyInOrder, say!("verdict-applied-zero", server = self.me));
             } else if index <= applied {

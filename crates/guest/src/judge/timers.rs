@@ -32,14 +32,14 @@ impl StepJudge<'_> {
     fn check_running_timers(&mut self) {
         let (after, term) = (&self.step.after, self.step.after.term);
         if after.leads() && self.observed.timers.is_empty() {
-            let said = say!("verdict-leader-without-timer", server = self.me, term);
-            self.report_error(JudgeCheck::SendHeartbeats, said);
+            let message = say!("verdict-leader-without-timer", server = self.me, term);
+            self.report_error(JudgeCheck::SendHeartbeats, message);
         } else if after.leads() || self.observed.timers.contains_key(ELECTION) {
         } else if after.role == RoleName::Candidate {
-            let said = say!("verdict-candidate-without-timer", server = self.me, term, timer = ELECTION);
-            self.report_error(JudgeCheck::NewElectionOnTimeout, said);
+            let message = say!("verdict-candidate-without-timer", server = self.me, term, timer = ELECTION);
+            self.report_error(JudgeCheck::NewElectionOnTimeout, message);
         } else {
-            let said = say!(
+            let message = say!(
                 "verdict-no-election-timer",
                 server = self.me,
                 role = role(after.role),
@@ -48,7 +48,7 @@ impl StepJudge<'_> {
             let has_other = matches!(self.step.input, GuestInput::Start) && !self.observed.timers.is_empty();
             self.report_error(
                 JudgeCheck::ElectionTimerRuns,
-                self.suggest_extension(said, "ticks", has_other),
+                self.suggest_extension(message, "ticks", has_other),
             );
         }
     }
@@ -67,26 +67,27 @@ impl StepJudge<'_> {
                 );
             }
             MessageBody::RequestVote { .. } if !self.grants() && is_needless && after.term > before.term => {
-                let said = say!("verdict-reset-for-new-term", server = self.me, from = *from);
-                self.note_habit(JudgeCheck::VoteTimerOnlyOnGrant, MistakeConsequence::LaterElection, said);
+                let message = say!("verdict-reset-for-new-term", server = self.me, from = *from);
+                self.note_habit(JudgeCheck::VoteTimerOnlyOnGrant, MistakeConsequence::LaterElection, message);
             }
             MessageBody::RequestVote { .. } if !self.grants() && is_needless => {
-                let said = say!("verdict-reset-without-vote", server = self.me, from = *from);
-                self.report_error(JudgeCheck::VoteTimerOnlyOnGrant, said);
+                let message = say!("verdict-reset-without-vote", server = self.me, from = *from);
+                self.report_error(JudgeCheck::VoteTimerOnlyOnGrant, message);
             }
             MessageBody::AppendEntries { .. } if *term < before.term && resets && !before.leads() => {
-                let said = say!(
+                let message = say!(
                     "verdict-reset-for-old-leader",
                     server = self.me,
                     from = *from,
                     term = *term,
                     own = before.term
                 );
-                self.report_error(JudgeCheck::AppendTimerOnlyCurrent, said);
+                self.report_error(JudgeCheck::AppendTimerOnlyCurrent, message);
             }
             MessageBody::AppendEntries { .. } if *term >= before.term && !resets => {
-                let said = say!("verdict-no-reset-on-append", server = self.me, from = *from, term = *term);
-                self.report_error(JudgeCheck::ResetTimerOnAppend, said);
+                let message =
+                    say!("verdict-no-reset-on-append", server = self.me, from = *from, term = *term);
+                self.report_error(JudgeCheck::ResetTimerOnAppend, message);
             }
             _ => {}
         }

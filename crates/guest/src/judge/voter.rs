@@ -65,19 +65,19 @@ impl StepJudge<'_> {
                 );
             }
             Some((_, why)) if votes_anew => {
-                let said = say!("verdict-vote-set-anyway", server = self.me, from, why);
-                self.report_error(JudgeCheck::StopAfterRefusal, said);
+                let message = say!("verdict-vote-set-anyway", server = self.me, from, why);
+                self.report_error(JudgeCheck::StopAfterRefusal, message);
             }
             None if !self.answers_vote(true) => self.check_withheld_vote(from, term, theirs),
             None if after.vote != Some(from) => {
-                let said = say!(
+                let message = say!(
                     "verdict-vote-not-recorded",
                     server = self.me,
                     from,
                     term,
                     vote = server_or_nobody(after.vote)
                 );
-                self.report_error(JudgeCheck::RecordVote, said);
+                self.report_error(JudgeCheck::RecordVote, message);
             }
             _ => {}
         }
@@ -118,15 +118,15 @@ impl StepJudge<'_> {
 
         let (before, own) = (&self.step.before, self.own_end());
         if (before.term, before.vote) == (term, Some(from)) {
-            let said = say!("verdict-vote-not-repeated", server = self.me, from, term);
+            let message = say!("verdict-vote-not-repeated", server = self.me, from, term);
             // Only an explicit refusal counts, since a server that is silent may still reply later.
             if self.answers_vote(false) {
-                self.note_habit(JudgeCheck::GrantVote, MistakeConsequence::LikeLostMessage, said);
+                self.note_habit(JudgeCheck::GrantVote, MistakeConsequence::LikeLostMessage, message);
             }
             return;
         }
 
-        let said = say!(
+        let message = say!(
             "verdict-vote-withheld",
             server = self.me,
             refused = self.answers_vote(false),
@@ -138,16 +138,15 @@ impl StepJudge<'_> {
         let is_kept = term > before.term && self.step.after.vote == before.vote;
         match before.vote.filter(|vote| *vote != from || is_kept) {
             _ if self.is_accepted => {
-                self.add_obligation(ServerObligation::Reply(self.step.number, JudgeCheck::GrantVote, said))
+                self.add_obligation(ServerObligation::Reply(self.step.number, JudgeCheck::GrantVote, message))
             }
             Some(old) => {
                 let hint = say!("verdict-hint-old-vote", old, term = before.term);
-                self.report_error(JudgeCheck::ClearVoteInNewTerm, with_hint(said, hint));
+                self.report_error(JudgeCheck::ClearVoteInNewTerm, with_hint(message, hint));
             }
-            None if theirs.1 < own.1 => {
-                self.report_error(JudgeCheck::LastTermFirst, with_hint(said, say!("verdict-hint-term-first")))
-            }
-            None => self.report_error(JudgeCheck::GrantVote, said),
+            None if theirs.1 < own.1 => self
+                .report_error(JudgeCheck::LastTermFirst, with_hint(message, say!("verdict-hint-term-first"))),
+            None => self.report_error(JudgeCheck::GrantVote, message),
         }
     }
 
@@ -168,8 +167,8 @@ impl StepJudge<'_> {
             );
         } else if after.vote.is_none() || after.vote == sender {
         } else if after.term > before.term && after.vote == before.vote {
-            let said = say!("verdict-vote-kept", server = self.me, old, before = before.term, term);
-            self.report_error(JudgeCheck::ClearVoteInNewTerm, said);
+            let message = say!("verdict-vote-kept", server = self.me, old, before = before.term, term);
+            self.report_error(JudgeCheck::ClearVoteInNewTerm, message);
         } else if after.vote != before.vote && !self.step.is_election_timeout() {
             self.report_error(JudgeCheck::RecordVote, say!("verdict-vote-unasked", server = self.me, new));
         }

@@ -85,7 +85,7 @@ fn find_slow_heartbeat(trial: &GuestTestRun) -> Option<JudgeFinding> {
             let gap_us =
                 step.at_us - last_us.insert((mail.message.term, to), step.at_us).unwrap_or(step.at_us);
             if gap_us > shortest_us {
-                let said = say!(
+                let message = say!(
                     "verdict-slow-heartbeat",
                     server,
                     to,
@@ -93,7 +93,7 @@ fn find_slow_heartbeat(trial: &GuestTestRun) -> Option<JudgeFinding> {
                     shortest = shortest_us / 1000
                 );
                 return Some(
-                    JudgeFinding::new(JudgeCheck::HeartbeatInterval, server, said.into())
+                    JudgeFinding::new(JudgeCheck::HeartbeatInterval, server, message.into())
                         .into_habit(MistakeConsequence::EarlyElection),
                 );
             }
@@ -113,9 +113,9 @@ pub fn single_server(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 
     let finding = trial.host().finding.take_if(|_| !lock(examinee.guest).is_broken);
     if let Some(finding) = finding {
-        let said = say!("verdict-single-server", what = JudgeVerdict::of(&finding).sentence);
+        let message = say!("verdict-single-server", what = JudgeVerdict::of(&finding).sentence);
         trial.host().record(
-            JudgeFinding::new(JudgeCheck::SingleServer, finding.server, said.into())
+            JudgeFinding::new(JudgeCheck::SingleServer, finding.server, message.into())
                 .into_habit(MistakeConsequence::NoSingleServer),
         );
     }

@@ -15,14 +15,14 @@ pub fn mixed_cluster(
     examinee: GuestUnderTest,
     seed: u64,
     start: &[ServerShorthand],
-    seats: ServerSet,
+    guest_ids: ServerSet,
 ) -> GuestTestRun {
     let options = examinee.timing.scale_options(SimOptions::default());
     GuestTestRun::new(
         examinee,
         &Setup { options, ..Setup::new(start.len() as u8, seed) },
         start,
-        seats,
+        guest_ids,
         false,
     )
 }

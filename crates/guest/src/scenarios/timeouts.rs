@@ -104,13 +104,13 @@ pub fn granted_votes(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
 /// seed, and starts new elections with an odd one.
 pub fn refused_votes(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     let (mut trial, [server, from, _]) = (muted(examinee, seed, "S1:F2 11 / S2:F1 1 / S3:x1 1"), servers());
-    let stand = Action::Fire { server: from, timer: Timer::Election };
+    let election_timeout = Action::Fire { server: from, timer: Timer::Election };
     if seed.is_multiple_of(2) {
-        trial.act(stand);
+        trial.act(election_timeout);
         if !times_out(&mut trial, Some(&Action::Send { from, to: server, empty: false })) {
             report_missing_timeout(&mut trial, JudgeCheck::VoteTimerOnlyOnGrant, "refusals");
         }
-    } else if !times_out(&mut trial, Some(&stand)) && !trial.is_over() {
+    } else if !times_out(&mut trial, Some(&election_timeout)) && !trial.is_over() {
         let sentence = say!("verdict-reset-for-new-term", server, from).into();
         trial.host().record(
             JudgeFinding::new(JudgeCheck::VoteTimerOnlyOnGrant, server, sentence)

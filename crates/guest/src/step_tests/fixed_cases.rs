@@ -297,14 +297,14 @@ impl StepTestCase {
     pub fn play(&self, examinee: GuestUnderTest) -> (StepTest, GuestTestRun) {
         let options = SimOptions { max_entries: self.max_entries, ..SimOptions::default() };
         let setup = Setup { options, ..Setup::new(self.start.len() as u8, 0) };
-        let drill = StepTest { setup, start: self.start.clone(), moves: Vec::new() };
+        let step_test = StepTest { setup, start: self.start.clone(), moves: Vec::new() };
 
-        let mut recorder = MoveRecorder::new(examinee, &drill, true);
+        let mut recorder = MoveRecorder::new(examinee, &step_test, true);
         for cue in &self.instructions {
             if !recorder.runner.trial.is_over() {
                 recorder.execute(*cue);
             }
         }
-        recorder.finish(drill)
+        recorder.finish(step_test)
     }
 }

@@ -213,7 +213,7 @@ impl StepTest {
         let dice = Xoshiro256PlusPlus::seed_from_u64(seed);
         let servers = [3, 5, 3, 4][(seed % 4) as usize];
         let options = SimOptions { max_entries: [64, 1, 2][(seed % 3) as usize], ..SimOptions::default() };
-        let mut drill = StepTest {
+        let mut step_test = StepTest {
             setup: Setup { options, ..Setup::new(servers, seed) },
             start: empty_followers(servers),
             moves: Vec::new(),
@@ -222,7 +222,7 @@ impl StepTest {
         // A random run of built-in servers alone provides the initial state. In stage 3 the logs stay empty,
         // since the learner has no code for them yet.
         let mut past =
-            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &drill, false), rng: dice };
+            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &step_test, false), rng: dice };
         let writes = if examinee.stage == CourseStage::Lead { 0 } else { 3 };
         for _ in 0..past.between(0, 10) {
             past.play_one_of(&[
@@ -230,15 +230,15 @@ impl StepTest {
                 (writes, RandomMoveGenerator::peer_replicates),
             ]);
         }
-        drill.start = past.recorder.runner.as_start();
+        step_test.start = past.recorder.runner.as_start();
 
         let mut examiner =
-            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &drill, true), rng: past.rng };
+            RandomMoveGenerator { recorder: MoveRecorder::new(examinee, &step_test, true), rng: past.rng };
         for _ in 0..if examinee.stage < CourseStage::Commit { 14 } else { 30 } {
             if !examiner.recorder.runner.trial.is_over() {
                 examiner.play_one_of(weighted_moves(examinee.stage));
             }
         }
-        examiner.recorder.finish(drill)
+        examiner.recorder.finish(step_test)
     }
 }

@@ -73,15 +73,15 @@ pub(super) fn role_label(world: &World, server: &Server) -> String {
         RoleName::Leader => "leader",
     };
 
-    let standing = match () {
+    let membership = match () {
         () if configuration.all_voters().contains(id) => return named(role).into(),
         () if configuration.learners.contains(id) => "learner",
         () if node.configuration().members().is_empty() => "new",
         () => "removed",
     };
     match role {
-        "follower" => named(standing).into(),
-        _ => say!("console-role-of-outsider", role = named(role), standing = named(standing)).into(),
+        "follower" => named(membership).into(),
+        _ => say!("console-role-of-outsider", role = named(role), standing = named(membership)).into(),
     }
 }
 

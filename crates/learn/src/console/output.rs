@@ -27,12 +27,12 @@ pub enum ConsoleOutput {
     Hunt(FaultPlan, u64),
 }
 
-pub(super) fn text(said: LocalizedText) -> ConsoleOutput {
-    ConsoleOutput::Text(said.into())
+pub(super) fn text(text: LocalizedText) -> ConsoleOutput {
+    ConsoleOutput::Text(text.into())
 }
 
-pub(super) fn error(said: LocalizedText) -> ConsoleOutput {
-    ConsoleOutput::Error(said.into())
+pub(super) fn error(text: LocalizedText) -> ConsoleOutput {
+    ConsoleOutput::Error(text.into())
 }
 
 /// A table with these columns, by their keys in the catalogue.

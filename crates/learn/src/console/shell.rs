@@ -148,13 +148,13 @@ impl ConsoleShell {
     pub fn poll(&mut self, run: &Run) -> Vec<ConsoleOutput> {
         let last = last_finished(run);
         // After a reset or a step back, requests that finish again are reported again.
-        let told = std::mem::replace(&mut self.last_reported, last).min(last);
+        let last_reported = std::mem::replace(&mut self.last_reported, last).min(last);
         let Some(client) = run.world().clients().first() else { return Vec::new() };
-        let news: Vec<ConsoleOutput> =
-            client.finished.iter().filter(|one| one.serial > told).map(tables::finished).collect();
-        let missed = (last - told) as usize - news.len().min((last - told) as usize);
+        let replies: Vec<ConsoleOutput> =
+            client.finished.iter().filter(|one| one.serial > last_reported).map(tables::finished).collect();
+        let missed = (last - last_reported) as usize - replies.len().min((last - last_reported) as usize);
         let missed = (missed > 0).then(|| text(say!("console-missed", count = missed)));
-        missed.into_iter().chain(news).collect()
+        missed.into_iter().chain(replies).collect()
     }
 
     // Command history.
@@ -235,12 +235,12 @@ fn set(executor: &mut Executor, setting: &OptionAssignment) -> Vec<ConsoleOutput
     }
 
     let known = before.warnings();
-    let told = setting.describe(&options);
+    let description = setting.describe(&options);
     match executor.act(Action::SetOptions { options: options.clone().into() }) {
         Err(refusal) => vec![refusal_line(&refusal)],
         Ok(_) => {
             let warnings = options.warnings().into_iter().filter(|warning| !known.contains(warning));
-            std::iter::once(text(told)).chain(warnings.map(ConsoleOutput::Text)).collect()
+            std::iter::once(text(description)).chain(warnings.map(ConsoleOutput::Text)).collect()
         }
     }
 }
@@ -281,7 +281,7 @@ fn change_role(executor: &mut Executor, server: ServerId, target: TargetRole) ->
     match target {
         TargetRole::Follower => executor.act_and_describe(Action::StepDown { server }, 0),
         TargetRole::Leader => match force_election::elect(executor, server) {
-            Ok(said) => text(said),
+            Ok(message) => text(message),
             Err(why) => error(why),
         },
         TargetRole::Candidate => {

@@ -90,11 +90,11 @@ pub(super) fn log(world: &World, id: ServerId) -> Vec<ConsoleOutput> {
     let last = log.last_index();
     let base = log.base_index();
     if last < log.first_index() {
-        let said = match base.0 {
+        let message = match base.0 {
             0 => say!("console-log-empty", server = id),
             _ => say!("console-log-compacted", server = id, index = base),
         };
-        return vec![text(said)];
+        return vec![text(message)];
     }
 
     let first = (last.0 + 1).saturating_sub(SHOWN_MAX).max(log.first_index().0);

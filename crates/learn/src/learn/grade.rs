@@ -217,7 +217,7 @@ impl AssignmentGrader {
     fn measure(&self, measure: &ExperimentStep, position: u64) -> TaskOutcome {
         let moved = measure
             .experiment()
-            .map_err(|flaw| flaw.what)
+            .map_err(|error| error.what)
             .and_then(|it| it.with_slider_at(&position.to_string()));
         let mut cache = self.measured.lock().unwrap_or_else(PoisonError::into_inner);
         match moved.map(|experiment| measure.is_reached_by(cache.measure(&experiment))) {

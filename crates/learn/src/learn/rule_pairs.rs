@@ -111,7 +111,7 @@ fn write_single_rules(text: &mut String, facts: &[PairSearchResult]) {
     });
     let _ = write!(text, "\n|---|{}\n", "---:|".repeat(PROPERTIES.len()));
     let cell = |rule: Rule, property| match fewest_steps(facts, &[rule], property) {
-        Some(gestures) => format!(" {gestures} |"),
+        Some(move_count) => format!(" {move_count} |"),
         None => " |".to_owned(),
     };
     for rule in RULES {

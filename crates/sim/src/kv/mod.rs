@@ -367,8 +367,8 @@ mod tests {
         let ops = [Op::put("x", "1"), Op::get("x"), cas, Op::Set { value: "5".into() }];
         assert_eq!(ops.each_ref().map(Op::as_typed), ["x = 1", "get x", "cas x - 2", "set 5"]);
         assert_eq!(ops.each_ref().map(Op::to_string), ["x←1", "x?", "x:∅→2", "←5"]);
-        let said = |output: KvOutput| output.in_sentence(output.to_string());
-        assert_eq!([KvOutput::Value(None), KvOutput::Done].map(said), ["nothing", "‘OK’"]);
+        let describe = |output: KvOutput| output.in_sentence(output.to_string());
+        assert_eq!([KvOutput::Value(None), KvOutput::Done].map(describe), ["nothing", "‘OK’"]);
     }
 
     #[test]

@@ -49,13 +49,13 @@ impl DisplayUnit {
             format!("{}{}{parts}", amount / per, if parts.is_empty() { "" } else { "." })
         };
 
-        let said = match (self, amount) {
+        let text = match (self, amount) {
             (DisplayUnit::Count, _) => return amount.into(),
             (DisplayUnit::Share, _) => say!("error-percent", number = in_units(10_000)),
             (DisplayUnit::Time, 1..1000) => say!("time-us", number = amount),
             (DisplayUnit::Time, 0..1_000_000) => say!("time-ms", number = in_units(1000)),
             (DisplayUnit::Time, _) => say!("time-s", number = in_units(1_000_000)),
         };
-        said.into()
+        text.into()
     }
 }

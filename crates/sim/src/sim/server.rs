@@ -220,7 +220,7 @@ impl Server {
     /// Returns the state summary before an event. Nothing changes between events, so the cached one is valid.
     pub(super) fn cached_summary(&mut self) -> Arc<ServerSummary> {
         debug_assert!(
-            self.cached_summary.as_ref().is_none_or(|told| **told == self.summary()),
+            self.cached_summary.as_ref().is_none_or(|text| **text == self.summary()),
             "an event that nobody watches has what was told before forgotten"
         );
         self.cached_summary.clone().unwrap_or_else(|| self.refresh_summary())

@@ -82,21 +82,21 @@ mod tests {
         assert!(set(|o| o.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed"));
         assert!(set(|o| o.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range"));
         assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
-        let told = |options: SimOptions| options.check().unwrap_err().to_string();
+        let error_text = |options: SimOptions| options.check().unwrap_err().to_string();
         assert_eq!(
-            told(set(|o| o.link.loss_ppm = 2_000_000)),
+            error_text(set(|o| o.link.loss_ppm = 2_000_000)),
             "200% is out of range for loss; use 0% to 100%"
         );
         assert_eq!(
-            told(set(|o| o.client_timeout_us = 0)),
+            error_text(set(|o| o.client_timeout_us = 0)),
             "0 ms is out of range for clientTimeout; use 1 ms to 600 s"
         );
         assert_eq!(
-            told(set(|o| o.election = TimerRange { min_us: 1500, max_us: 600_050_000 })),
+            error_text(set(|o| o.election = TimerRange { min_us: 1500, max_us: 600_050_000 })),
             "1.5 ms to 600.05 s is out of range for election; use 1 µs to 600 s"
         );
         assert_eq!(
-            told(set(|o| o.workload_every_us = 7)),
+            error_text(set(|o| o.workload_every_us = 7)),
             "7 µs is out of range for workloadEvery; use 0 for none, or 100 µs to 600 s"
         );
         assert!(set(|o| o.fsync.max_us = u64::MAX).check().is_err());

@@ -41,7 +41,7 @@ pub struct RunComparer {
 struct ComparedRun {
     run: Run,
     recording: Recording,
-    tape: TermHistory,
+    history: TermHistory,
     /// The client requests that ended since the comparison began.
     finished: Map<(ClientId, u32), FinishedRequest>,
     over: bool,
@@ -122,13 +122,13 @@ pub enum FinalDifference {
 }
 
 impl ComparedRun {
-    fn new(run: Run, recording: Recording, tape: TermHistory) -> ComparedRun {
+    fn new(run: Run, recording: Recording, history: TermHistory) -> ComparedRun {
         let mut side =
-            ComparedRun { run, recording, tape, finished: Map::new(), over: false, cut_short: false };
+            ComparedRun { run, recording, history, finished: Map::new(), over: false, cut_short: false };
         side.run.keep_events(256);
         for violation in side.run.violations() {
-            if violation.event.0 >= side.tape.events() {
-                side.tape.note_violation(violation);
+            if violation.event.0 >= side.history.events() {
+                side.history.note_violation(violation);
             }
         }
         side
@@ -153,13 +153,13 @@ impl ComparedRun {
 
         for id in events..self.run.world.events() {
             let Some(event) = self.run.event(EventId(id)) else { continue };
-            self.tape.note(event);
+            self.history.note(event);
             if let Some(finished) = &event.finished {
                 self.finished.insert((finished.client, finished.serial), (**finished).clone());
             }
         }
         for violation in &self.run.violations()[violations..] {
-            self.tape.note_violation(violation);
+            self.history.note_violation(violation);
         }
         !self.over
     }
@@ -175,8 +175,8 @@ impl ComparedRun {
             if let Some(call) = &client.call {
                 requests.insert((client.id, call.serial), (call.op.clone(), RequestProgress::Waits));
             }
-            for (serial, wish) in (client.serial + 1..).zip(&client.queue) {
-                requests.insert((client.id, serial), (wish.op.clone(), RequestProgress::Waits));
+            for (serial, request) in (client.serial + 1..).zip(&client.queue) {
+                requests.insert((client.id, serial), (request.op.clone(), RequestProgress::Waits));
             }
         }
         requests
@@ -192,8 +192,8 @@ impl RunComparer {
         let side = |recording: &Recording| {
             recording.check()?;
             let run = Run::from_start(&recording.setup, recording.start.clone())?;
-            let tape = TermHistory::begin(run.world());
-            Ok(ComparedRun::new(run, recording.clone(), tape))
+            let history = TermHistory::begin(run.world());
+            Ok(ComparedRun::new(run, recording.clone(), history))
         };
         Ok(RunComparer::of([side(recordings[0])?, side(recordings[1])?]))
     }
@@ -201,8 +201,8 @@ impl RunComparer {
     /// Begins to compare two continuations of `run`. Each recording must begin with the run's actions so far.
     #[must_use]
     pub fn onwards(run: &Run, recordings: PerRun<Recording>) -> RunComparer {
-        let tape = TermHistory::begin(run.world());
-        RunComparer::of(recordings.map(|recording| ComparedRun::new(run.clone(), recording, tape.clone())))
+        let history = TermHistory::begin(run.world());
+        RunComparer::of(recordings.map(|recording| ComparedRun::new(run.clone(), recording, history.clone())))
     }
 
     /// Begins to compare two branches from shortly before their fork. `None` if either does not exist.
@@ -283,7 +283,7 @@ impl RunComparer {
         RunComparison {
             parting: self.parting.clone(),
             differences,
-            tapes: [one.tape.clone(), other.tape.clone()],
+            tapes: [one.history.clone(), other.history.clone()],
             end_us: [one.run.world.now_us(), other.run.world.now_us()],
             cut_short: one.cut_short || other.cut_short,
         }

@@ -205,23 +205,23 @@ fn digest_entry(digest: &mut Digest, entry: &Entry) {
     }
 }
 
-fn digest_summary(digest: &mut Digest, brief: &ServerSummary) {
-    let role = match brief.role {
+fn digest_summary(digest: &mut Digest, summary: &ServerSummary) {
+    let role = match summary.role {
         RoleName::Follower => 0,
         RoleName::Candidate => 1,
         RoleName::Leader => 2,
         RoleName::PreCandidate => 3,
     };
 
-    digest.word(role << 2 | u64::from(brief.up) << 1 | u64::from(brief.paused));
-    digest.word(brief.term.0);
-    digest.word(option(brief.voted_for) << 8 | option(brief.leader));
-    digest.word(brief.last_index.0);
-    digest.word(brief.last_term.0);
-    digest.word(brief.durable_index.0);
-    digest.word(brief.commit.0);
-    digest.word(brief.applied.0);
-    if brief.first_index > Index(1) {
-        digest.word(brief.first_index.0);
+    digest.word(role << 2 | u64::from(summary.up) << 1 | u64::from(summary.paused));
+    digest.word(summary.term.0);
+    digest.word(option(summary.voted_for) << 8 | option(summary.leader));
+    digest.word(summary.last_index.0);
+    digest.word(summary.last_term.0);
+    digest.word(summary.durable_index.0);
+    digest.word(summary.commit.0);
+    digest.word(summary.applied.0);
+    if summary.first_index > Index(1) {
+        digest.word(summary.first_index.0);
     }
 }

@@ -96,14 +96,14 @@ pub(super) fn world(setup: &Setup, text: &str) -> Result<World, String> {
     let mut reader = GuestStepReader { numbers: Vec::new(), commands: Vec::new() };
     let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
     let header = header.and_then(|line| reader.line(line, GuestStepReader::header));
-    let (seats, is_black_box) = header.ok_or_else(|| damaged(1))?;
+    let (guest_ids, is_black_box) = header.ok_or_else(|| damaged(1))?;
 
     let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
-    if !seats.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
+    if !guest_ids.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
         return Err(damaged(2));
     }
 
-    world.attach_guests(seats, Arc::new(read(text).map_err(damaged)?));
+    world.attach_guests(guest_ids, Arc::new(read(text).map_err(damaged)?));
     if is_black_box {
         world.mark_black_box();
     }
@@ -287,10 +287,10 @@ impl RecordedGuestSteps {
             .find(|answer| !others.any(|it| it == *answer))
     }
 
-    /// Encodes these steps as the start of a run in which the servers in `seats` are guests.
+    /// Encodes these steps as the start of a run in which the servers in `guest_ids` are guests.
     #[must_use]
-    pub fn start(&self, seats: ServerSet, shorthand: &str) -> StartState {
-        self.write(seats, false, shorthand)
+    pub fn start(&self, guest_ids: ServerSet, shorthand: &str) -> StartState {
+        self.write(guest_ids, false, shorthand)
     }
 
     /// Like [`RecordedGuestSteps::start`], for the guests of `world`.
@@ -300,9 +300,9 @@ impl RecordedGuestSteps {
         self.write(world.guest_ids(), world.is_black_box(), shorthand)
     }
 
-    fn write(&self, seats: ServerSet, is_black_box: bool, shorthand: &str) -> StartState {
+    fn write(&self, guest_ids: ServerSet, is_black_box: bool, shorthand: &str) -> StartState {
         let mut writer = GuestStepWriter { text: HEADER.into(), commands: Vec::new() };
-        writer.servers(seats);
+        writer.servers(guest_ids);
         writer.numbers(is_black_box.then_some(1));
         writer.end_line();
 

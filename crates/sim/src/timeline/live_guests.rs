@@ -82,13 +82,13 @@ impl Timeline {
     /// Whether an action must wait for the guests' answers: it steps a guest, or an earlier action is already
     /// waiting.
     pub(super) fn must_defer(&self, action: &Action) -> bool {
-        let seats = self.run.world.guest_ids();
-        if seats.is_empty() || self.has_deferred() {
-            return !seats.is_empty();
+        let guest_ids = self.run.world.guest_ids();
+        if guest_ids.is_empty() || self.has_deferred() {
+            return !guest_ids.is_empty();
         }
 
         let (mut world, probe) = (self.run.world.clone(), Arc::new(GuestCallProbe::default()));
-        world.attach_guests(seats, Arc::clone(&probe) as _);
+        world.attach_guests(guest_ids, Arc::clone(&probe) as _);
         let _ = world.act(action, &mut DynEventSink::of(&mut Unobserved, &mut Vec::new()));
         probe.0.load(Ordering::Relaxed)
     }

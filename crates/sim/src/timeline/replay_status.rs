@@ -75,10 +75,9 @@ impl DigestVerifier {
     /// Creates a verifier for a stored branch. `run` must be at its start.
     pub(super) fn begin(data: &BranchData, run: &Run) -> DigestVerifier {
         let semantics = data.recording.semantics;
-        let standing = if semantics < SEMANTICS { ReplayStatus::Open } else { ReplayStatus::Own };
+        let status = if semantics < SEMANTICS { ReplayStatus::Open } else { ReplayStatus::Own };
         let marks = data.marks.clone();
-        let mut comparison =
-            DigestVerifier { semantics, digests: marks, status: standing, ..DigestVerifier::empty() };
+        let mut comparison = DigestVerifier { semantics, digests: marks, status, ..DigestVerifier::empty() };
         comparison.compare_digest(RunPosition::of(run), run.digest());
         comparison
     }

@@ -287,7 +287,7 @@ impl TermHistory {
     /// Creates the history of a run that begins with this world.
     #[must_use]
     pub fn begin(world: &World) -> TermHistory {
-        let mut tape = TermHistory {
+        let mut history = TermHistory {
             events: 0,
             is_black_box: world.is_black_box(),
             committed: world.servers().iter().map(|server| server.node.commit()).max().unwrap_or_default(),
@@ -300,17 +300,18 @@ impl TermHistory {
         for server in world.servers() {
             let mut lane = TimeSeries::default();
             lane.push(at_start(lane_state(&server.summary(), server.retired)));
-            tape.lanes.push(lane);
+            history.lanes.push(lane);
         }
 
-        let leads =
-            |brief: &ServerSummary| (brief.up && brief.role == RoleName::Leader).then_some(brief.term);
-        if let Some(brief) = world.servers().iter().map(|server| server.summary()).max_by_key(leads) {
-            let term = leads(&brief).unwrap_or_default();
-            let now = LeaderConfiguration { term, configuration: brief.configuration };
-            tape.configurations.push(at_start(now));
+        let leads = |summary: &ServerSummary| {
+            (summary.up && summary.role == RoleName::Leader).then_some(summary.term)
+        };
+        if let Some(summary) = world.servers().iter().map(|server| server.summary()).max_by_key(leads) {
+            let term = leads(&summary).unwrap_or_default();
+            let now = LeaderConfiguration { term, configuration: summary.configuration };
+            history.configurations.push(at_start(now));
         }
-        tape
+        history
     }
 
     /// Records an event. Call this once for each event, in order.
@@ -408,10 +409,10 @@ impl TermHistory {
 
     fn update_configuration(&mut self, now: LeaderConfiguration, at_us: u64) {
         let known = self.configurations.last().map(|last| last.what);
-        let news = known.is_none_or(|known| {
+        let is_newer = known.is_none_or(|known| {
             now.term > known.term || now.term == known.term && now.configuration != known.configuration
         });
-        if news {
+        if is_newer {
             self.configurations.push(SeriesPoint { after: self.events, at_us, what: now });
         }
     }
@@ -430,14 +431,14 @@ fn at_start<T>(what: T) -> SeriesPoint<T> {
     SeriesPoint { after: 0, at_us: 0, what }
 }
 
-fn lane_state(brief: &ServerSummary, retired: bool) -> ServerLaneState {
-    let life = match (brief.up, brief.paused) {
+fn lane_state(summary: &ServerSummary, retired: bool) -> ServerLaneState {
+    let life = match (summary.up, summary.paused) {
         _ if retired => ProcessStatus::Retired,
         (false, _) => ProcessStatus::Down,
         (true, true) => ProcessStatus::Paused,
         (true, false) => ProcessStatus::Up,
     };
-    ServerLaneState { life, role: brief.role, term: brief.term }
+    ServerLaneState { life, role: summary.role, term: summary.term }
 }
 
 /// Returns the server that an action concerns, for events that name none.

@@ -113,9 +113,9 @@ pub fn read_recording(path: &InputFile) -> Result<Recording, CliError> {
 fn warn_of_older_semantics(name: &Path, branch: &BranchData) -> Result<(), CliError> {
     let made_by = branch.recording.semantics;
     if made_by < SEMANTICS {
-        let standing =
+        let status =
             branch.replay_status().map_err(|why| file_error(name, describe_recording_error(&why)))?;
-        if let Some(sentence) = explain::describe_replay_status(standing, made_by) {
+        if let Some(sentence) = explain::describe_replay_status(status, made_by) {
             print_diagnostic(&format!("{}: {sentence}", name.display()));
         }
     }

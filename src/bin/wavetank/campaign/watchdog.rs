@@ -41,12 +41,12 @@ impl Watchdog {
         let watchdog = Arc::new(Watchdog { runs: Mutex::default() });
         let lost = Arc::new(lost);
 
-        let (told, usual) = (Arc::clone(&lost), take_hook());
+        let (report_lost, usual) = (Arc::clone(&lost), take_hook());
         set_hook(Box::new(move |panic| {
             usual(panic);
             if let Some(seed) = SEED.get() {
                 let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
-                told(seed, AbortReason::Panic(place.unwrap_or_default()));
+                report_lost(seed, AbortReason::Panic(place.unwrap_or_default()));
             }
         }));
 

@@ -48,7 +48,7 @@ const BYTES_MAX: u64 = 256 << 20;
 const PRINTED_MAX: usize = 5;
 
 pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
-    let account = {
+    let history = {
         let text = arguments.file.read_text(BYTES_MAX)?;
         read_from(&text, arguments.initial.as_deref())
             .map_err(|why| file_error(&arguments.file, printable(&with_full_stop(&why))))?
@@ -59,7 +59,7 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
         LinearizabilityLimits { steps: arguments.steps.unwrap_or(u64::MAX), bytes: arguments.memory };
     interrupt::enable_graceful_stop();
     let mut progress = ProgressLine::new();
-    let judgement = judge(&account.history, bounds, |at| {
+    let judgement = judge(&history.history, bounds, |at| {
         progress.show(|| {
             let mib = at.bytes >> 20;
             let (keys, steps) = (pluralise(at.keys as u64, "key"), pluralise(at.steps, "step"));
@@ -77,13 +77,13 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
         LinearizabilityVerdict::Undecided => CliOutcome::LimitReached,
     };
     let words = if arguments.json {
-        StyledText::plain(format_json(&account, &judgement, arguments))
+        StyledText::plain(format_json(&history, &judgement, arguments))
     } else {
-        StyledText::verdict(outcome, &format_text(&account, &judgement, arguments))
+        StyledText::verdict(outcome, &format_text(&history, &judgement, arguments))
     };
     print_beside(&words, &arguments.svg)?;
     if let Some(path) = &arguments.svg {
-        path.write_text(&svg(&picture(&account, &judgement)))?;
+        path.write_text(&svg(&picture(&history, &judgement)))?;
     }
 
     Ok(outcome)
@@ -91,28 +91,28 @@ pub fn check_history(arguments: &CheckHistoryArgs) -> CliResult {
 
 /// Formats the verdict and the remarks as text.
 fn format_text(
-    account: &ImportedHistory,
+    history: &ImportedHistory,
     judgement: &LinearizabilityReport,
     arguments: &CheckHistoryArgs,
 ) -> String {
-    let count = pluralise(account.places.len() as u64, "operation");
+    let count = pluralise(history.places.len() as u64, "operation");
     let verdict = match &judgement.verdict {
         LinearizabilityVerdict::Yes => format!("{count}: linearizable.\n"),
         LinearizabilityVerdict::No(failure) => {
-            format!("{count}: not linearizable.\n{}", describe_failure(account, failure))
+            format!("{count}: not linearizable.\n{}", describe_failure(history, failure))
         }
         LinearizabilityVerdict::Undecided => {
             format!("{count}: undecided.\n{}", describe_limits(judgement, arguments))
         }
     };
-    remarks(account, judgement, arguments)
+    remarks(history, judgement, arguments)
         .iter()
-        .fold(verdict, |told, remark| told + &printable(remark) + "\n")
+        .fold(verdict, |text, remark| text + &printable(remark) + "\n")
 }
 
 /// Returns notes on how the file was read, and on the initial values that a negative verdict assumes.
 fn remarks(
-    account: &ImportedHistory,
+    history: &ImportedHistory,
     judgement: &LinearizabilityReport,
     arguments: &CheckHistoryArgs,
 ) -> Vec<String> {
@@ -120,34 +120,34 @@ fn remarks(
         matches!(judgement.verdict, LinearizabilityVerdict::No(_)) && arguments.initial.is_none();
     let assumed =
         is_assumed.then(|| format!("{} If not, use --initial VALUE.", say!("history-assumed-empty")));
-    account.remarks.iter().map(ToString::to_string).chain(assumed).collect()
+    history.remarks.iter().map(ToString::to_string).chain(assumed).collect()
 }
 
-fn describe_failure(account: &ImportedHistory, failure: &LinearizabilityFailure) -> String {
+fn describe_failure(history: &ImportedHistory, failure: &LinearizabilityFailure) -> String {
     let LinearizabilityFailure { key, of_key, order, nowhere, .. } = failure;
     let lines = |places: &[usize]| -> String {
-        places.iter().map(|place| format!("  {}\n", account.describe(&account.history.0[*place]))).collect()
+        places.iter().map(|place| format!("  {}\n", history.describe(&history.history.0[*place]))).collect()
     };
-    let mut told = format!("{}\n", account.sentence(failure));
+    let mut text = format!("{}\n", history.sentence(failure));
     if let Some(from) = order.len().checked_sub(1).map(|last| (last + 1).saturating_sub(PRINTED_MAX)) {
         let last = if from > 0 { ", ending with" } else { "" };
         let (many, key) = (order.len(), printable(key));
-        told += &format!(
+        text += &format!(
             "The longest valid order found has {many} of the {of_key} operations on ‘{key}’{last}:\n"
         );
-        told += &lines(&order[from..]);
+        text += &lines(&order[from..]);
     }
 
     if let [_, others @ ..] = &nowhere[..]
         && !others.is_empty()
     {
-        told += "None of these operations fits next either:\n";
-        told += &lines(&others[..others.len().min(PRINTED_MAX)]);
+        text += "None of these operations fits next either:\n";
+        text += &lines(&others[..others.len().min(PRINTED_MAX)]);
         if others.len() > PRINTED_MAX {
-            told += &format!("  and {} more\n", others.len() - PRINTED_MAX);
+            text += &format!("  and {} more\n", others.len() - PRINTED_MAX);
         }
     }
-    told
+    text
 }
 
 fn describe_limits(judgement: &LinearizabilityReport, arguments: &CheckHistoryArgs) -> String {
@@ -212,12 +212,12 @@ struct KeyVerdictJson<'a> {
 }
 
 fn format_json(
-    account: &ImportedHistory,
+    history: &ImportedHistory,
     judgement: &LinearizabilityReport,
     arguments: &CheckHistoryArgs,
 ) -> String {
     let in_file =
-        |places: &[usize]| places.iter().filter_map(|at| account.places.get(*at).copied()).collect();
+        |places: &[usize]| places.iter().filter_map(|at| history.places.get(*at).copied()).collect();
     let found = judgement.keys.iter().map(|of_key| KeyVerdictJson {
         key: &of_key.key,
         order: in_file(&of_key.order),
@@ -240,20 +240,20 @@ fn format_json(
                 fits_nowhere: in_file(nowhere),
                 bound: None,
             });
-            ("notLinearizable", Some(account.sentence(failure)))
+            ("notLinearizable", Some(history.sentence(failure)))
         }
     };
 
     let line = HistoryVerdictJson {
         format: "wavetank-check-history",
         version: 1,
-        operations: account.places.len(),
+        operations: history.places.len(),
         verdict,
         sentence,
         keys,
         keys_judged: judgement.progress.judged,
         steps: judgement.progress.steps,
-        remarks: remarks(account, judgement, arguments),
+        remarks: remarks(history, judgement, arguments),
     };
     json_line(&line)
 }

@@ -67,20 +67,20 @@ pub fn lesson(arguments: &LessonArgs) -> CliResult {
 fn export(file: &InputFile, no_solutions: bool) -> CliResult {
     let mut text = read_lesson(file)?;
     if no_solutions {
-        text = without_solutions(&text).map_err(|flaws| file_error(file, &flaws[0]))?;
+        text = without_solutions(&text).map_err(|errors| file_error(file, &errors[0]))?;
     }
     print_report(&text).map(|()| CliOutcome::Success)
 }
 
 fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
     let text = read_lesson(file)?;
-    let lesson = parse(&text).map_err(|flaws| file_error(file, flaws[0].to_string()))?;
+    let lesson = parse(&text).map_err(|errors| file_error(file, errors[0].to_string()))?;
     if lesson.par.is_some_and(|par| !par.proven) {
         return print_shortest_known(file, &text, &lesson);
     }
 
-    let (start, quest) = lesson.solution_search().map_err(|flaw| file_error(file, flaw.to_string()))?;
-    let found = search_with_progress(&limits.apply(quest));
+    let (start, config) = lesson.solution_search().map_err(|error| file_error(file, error.to_string()))?;
+    let found = search_with_progress(&limits.apply(config));
     let Some(steps) = &found.run else {
         print_report("Not found within these limits.\n")?;
         return Ok(search_outcome(found.ended));
@@ -95,7 +95,7 @@ fn print_fewest_moves(file: &InputFile, limits: &SearchLimitArgs) -> CliResult {
 /// Shortens the lesson's own solutions, and prints the best one.
 fn print_shortest_known(file: &InputFile, text: &str, lesson: &Lesson) -> CliResult {
     let step = lesson.first_task();
-    let task = lesson.task(step).map_err(|flaw| file_error(file, flaw.to_string()))?;
+    let task = lesson.task(step).map_err(|error| file_error(file, error.to_string()))?;
     let shortened = lesson.steps[step].solutions.iter().filter_map(|solution| shorten(&task, solution));
     let best = shortened.min_by_key(|(par, _)| par.gestures);
     let (par, script) = best.ok_or_else(|| {
@@ -113,17 +113,17 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
     let mut good = true;
     for path in files {
         let text = read_lesson(path)?;
-        let flaws = find_errors(&text);
-        good &= flaws.is_empty();
+        let errors = find_errors(&text);
+        good &= errors.is_empty();
 
         let name = path.display();
-        for LessonError { line, what } in &flaws {
+        for LessonError { line, what } in &errors {
             output.push_verdict(CliOutcome::Negative, &format!("{name}:{line}: {what}\n"));
         }
         if states && let Ok(lesson) = parse(&text) {
             output.push_str(&describe_states(&lesson));
         }
-        if flaws.is_empty() {
+        if errors.is_empty() {
             output.push_verdict(CliOutcome::Success, &format!("{name}: good\n"));
         }
     }
@@ -134,7 +134,7 @@ fn check(files: &[InputFile], states: bool) -> CliResult {
 
 /// Returns a lesson's syntax errors, or else the errors found by playing it.
 fn find_errors(text: &str) -> Vec<LessonError> {
-    parse_presented(text).map_or_else(|flaws| flaws, |(lesson, shown)| judge_presented(&lesson, &shown))
+    parse_presented(text).map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown))
 }
 
 /// Lists the cluster's state at each step of a lesson, for `--states`.

@@ -43,13 +43,14 @@ const PRINTED_EVENTS: usize = 30;
 pub fn open(arguments: &OpenArgs) -> CliResult {
     interrupt::enable_graceful_stop();
     let (readings, all_read) = read_all(&arguments.files)?;
-    let accounts = merge_files(readings);
-    if let Some(why) = nothing_read(&accounts) {
+    let cluster_logs = merge_files(readings);
+    if let Some(why) = nothing_read(&cluster_logs) {
         return Err(CliError::Message(why.into()));
     }
 
-    let opened =
-        accounts.into_iter().map(|account| CheckedClusterLog::check(account, arguments.goal.as_ref()));
+    let opened = cluster_logs
+        .into_iter()
+        .map(|cluster_log| CheckedClusterLog::check(cluster_log, arguments.goal.as_ref()));
     let opened = opened.collect::<Result<Vec<_>, _>>()?;
     if arguments.json {
         print_report(&format_json(&opened))?;
@@ -96,7 +97,7 @@ fn read_all(paths: &[InputFile]) -> Result<(Vec<ParsedFile>, bool), CliError> {
 
 /// Reads a file in pieces: some logs are larger than the memory.
 fn read(path: &InputFile) -> Result<ParsedFile, CliError> {
-    let mut intake = StreamReader::new(&name(path));
+    let mut reader = StreamReader::new(&name(path));
     let mut progress = ProgressLine::new();
     let mut read = 0_u64;
     path.read_chunks(|piece| {
@@ -108,9 +109,9 @@ fn read(path: &InputFile) -> Result<ParsedFile, CliError> {
         }
         read += piece.len() as u64;
         progress.show(|| format!("{}: {} MB read", path.display(), read / 1_000_000));
-        intake.take(piece).map_err(|why| file_error(path, why))
+        reader.take(piece).map_err(|why| file_error(path, why))
     })?;
-    intake.finish().map_err(|why| file_error(path, why))
+    reader.finish().map_err(|why| file_error(path, why))
 }
 
 /// Returns the whole path as the file's name, since servers' files often differ only in their folders.
@@ -132,11 +133,12 @@ struct CheckedClusterLog {
 }
 
 impl CheckedClusterLog {
-    fn check(account: ClusterLog, goal: Option<&Goal>) -> Result<CheckedClusterLog, CliError> {
-        let (standings, leaders, judgements) = (final_states(&account), account.leaders(), judge(&account));
-        let goal = goal.map(|goal| find_goal(&account, &judgements, goal)).transpose();
-        let goal = goal.map_err(|why| CliError::Message(format!("{}: {why}", title(&account))))?;
-        Ok(CheckedClusterLog { account, standings, leaders, judgements, goal })
+    fn check(cluster_log: ClusterLog, goal: Option<&Goal>) -> Result<CheckedClusterLog, CliError> {
+        let (standings, leaders, judgements) =
+            (final_states(&cluster_log), cluster_log.leaders(), judge(&cluster_log));
+        let goal = goal.map(|goal| find_goal(&cluster_log, &judgements, goal)).transpose();
+        let goal = goal.map_err(|why| CliError::Message(format!("{}: {why}", title(&cluster_log))))?;
+        Ok(CheckedClusterLog { account: cluster_log, standings, leaders, judgements, goal })
     }
 
     /// Whether a property is violated, or a file damaged in a way that no crash explains.
@@ -184,7 +186,7 @@ impl CheckedClusterLog {
         // A generic log names servers, but no terms.
         if system.reports_terms() {
             text += "\nServers at the end of their files\n";
-            self.standings.iter().for_each(|standing| text += &self.describe_server(standing));
+            self.standings.iter().for_each(|state| text += &self.describe_server(state));
         }
 
         text += "\nWhat happened\n";
@@ -215,8 +217,8 @@ impl CheckedClusterLog {
         text
     }
 
-    fn describe_server(&self, standing: &ImportedServerState) -> String {
-        let ImportedServerState { server, term, role, leader, vote, last, commit } = standing;
+    fn describe_server(&self, state: &ImportedServerState) -> String {
+        let ImportedServerState { server, term, role, leader, vote, last, commit } = state;
         let name = |server: u32| self.account.name(server);
         let leads = *leader == Some(*server);
         let parts = [

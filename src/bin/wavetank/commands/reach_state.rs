@@ -141,13 +141,13 @@ fn configure_search(arguments: &ReachArgs, states: &[ServerShorthand]) -> Result
 fn report_run(
     arguments: &ReachArgs,
     known: &ReachabilityAnswer,
-    (grain, steps, ended): (Granularity, &[SearchStep], Option<StopReason>),
+    (granularity, steps, ended): (Granularity, &[SearchStep], Option<StopReason>),
     mut output: String,
 ) -> CliResult {
     let states = &known.state;
     let start = new_manual_run(states.len() as u8, arguments.limits.rules());
     let start = start.map_err(|why| CliError::Message(why.to_string()))?;
-    let recording = replay_and_describe(start, states, grain, steps, &mut output)?.recording();
+    let recording = replay_and_describe(start, states, granularity, steps, &mut output)?.recording();
     print_result(arguments, known, &output, Some(&recording), ended)?;
     Ok(CliOutcome::Success)
 }

@@ -142,10 +142,9 @@ fn save_recording(
 ) -> Result<(), CliError> {
     let name = row.name();
     let mistake = |what: &str| CliError::Message(format!("{name}: {what}. This is a bug in wavetank."));
-    let gestures = run_of(row, facts, search).ok_or_else(|| mistake("its run was not found again"))?;
+    let steps = run_of(row, facts, search).ok_or_else(|| mistake("its run was not found again"))?;
     let start = new_manual_run(SERVERS, Rules::without(&row.off)).map_err(|why| mistake(&why.to_string()))?;
-    let run =
-        replay(start, Granularity::Gesture, &gestures, |_| {}).map_err(|why| mistake(&why.to_string()))?;
+    let run = replay(start, Granularity::Gesture, &steps, |_| {}).map_err(|why| mistake(&why.to_string()))?;
     if !run.violations().iter().any(|violation| violation.property == row.property) {
         return Err(mistake("its replay violates nothing"));
     }

@@ -50,9 +50,9 @@ pub fn run(arguments: &RunArgs) -> CliResult {
     let witness =
         ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     let mut listeners = (sink.as_mut().map(TraceExporter::new), witness);
-    let told = replay_into(&recording, &mut listeners);
+    let summary = replay_into(&recording, &mut listeners);
     let ViolationCollector { seen, .. } = listeners.1;
-    let told = told.map_err(|why| match (why, &sink) {
+    let summary = summary.map_err(|why| match (why, &sink) {
         (EventReplayError::Recording(why), _) => file_error(file, describe_recording_error(&why)),
         (EventReplayError::Listener(why), Some(sink)) => sink.write_error(&why),
         (EventReplayError::Listener(why), None) => write_error(file, &why),
@@ -62,12 +62,12 @@ pub fn run(arguments: &RunArgs) -> CliResult {
     }
 
     let words = if arguments.json {
-        StyledText::plain(format_json(&told))
+        StyledText::plain(format_json(&summary))
     } else {
-        format_text(&recording, &told, &seen, arguments.digest)
+        format_text(&recording, &summary, &seen, arguments.digest)
     };
     print_beside(&words, &arguments.trace)?;
-    Ok(if told.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
+    Ok(if summary.checker.violations().is_empty() { CliOutcome::Success } else { CliOutcome::Negative })
 }
 
 /// Describes the events behind each violation during a replay, while they are still in the trace.
@@ -113,8 +113,8 @@ pub fn collect_violations(recording: &Recording) -> Vec<(Violation, Vec<String>)
     let mut witness =
         ViolationCollector { end_us: recording.end.at_us, seen: Vec::new(), progress: ProgressLine::new() };
     // Callers pass a recording that was just made. Should it fail to replay, the list is empty.
-    let told = replay_into(recording, &mut witness);
-    let violations = told.map_or_else(|_| Vec::new(), |told| told.checker.violations().to_vec());
+    let summary = replay_into(recording, &mut witness);
+    let violations = summary.map_or_else(|_| Vec::new(), |summary| summary.checker.violations().to_vec());
     violations.into_iter().zip(std::mem::take(&mut witness.seen)).collect()
 }
 
@@ -167,11 +167,11 @@ fn format_json(ReplaySummary { world, checker, digest, .. }: &ReplaySummary) -> 
 /// Formats the result of a replay as text.
 fn format_text(
     recording: &Recording,
-    told: &ReplaySummary,
+    summary: &ReplaySummary,
     seen: &[Vec<String>],
     digest: bool,
 ) -> StyledText {
-    let ReplaySummary { world, checker, .. } = told;
+    let ReplaySummary { world, checker, .. } = summary;
     let mut text = StyledText::default();
     let servers = world.setup().servers;
     let seed = world.setup().seed;
@@ -205,7 +205,7 @@ fn format_text(
         committed => writeln!(text, "{committed} entries were committed."),
     };
     if digest {
-        let _ = writeln!(text, "Digest {}.", told.digest);
+        let _ = writeln!(text, "Digest {}.", summary.digest);
     }
 
     if checker.violations().is_empty() {

@@ -134,7 +134,7 @@ fn load_start(arguments: &SearchArgs) -> Result<Run, CliError> {
 
 /// Builds the search's configuration from the arguments and the start state.
 fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig, CliError> {
-    let grain = arguments.limits.granularity();
+    let granularity = arguments.limits.granularity();
     let servers = start.world().servers();
     let leaders = start.checker().leaders().map(|(term, _)| term.0);
     let term = servers.iter().map(|server| server.node.term().0).chain(leaders).max().unwrap_or(0);
@@ -147,7 +147,7 @@ fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig,
     }
 
     // Raise the default bounds, so that they leave room beyond the start state.
-    let usual = SearchBounds::of(grain);
+    let usual = SearchBounds::of(granularity);
     let later = |at_start: u64, usual: u64| if at_start > 0 { usual.max(at_start + 2) } else { usual };
     let bounds =
         SearchBounds { term_max: later(term, usual.term_max), log_max: later(log, usual.log_max), ..usual };
@@ -159,7 +159,7 @@ fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig,
         from: ModelState::of(start.world(), start.checker()),
         rules: start.world().rules(),
         bounds,
-        ..SearchConfig::new(count, grain, arguments.goal.clone())
+        ..SearchConfig::new(count, granularity, arguments.goal.clone())
     }))
 }
 
@@ -168,23 +168,23 @@ fn configure_search(arguments: &SearchArgs, start: &Run) -> Result<SearchConfig,
 pub fn replay_and_describe(
     start: Run,
     states: &[ServerShorthand],
-    grain: Granularity,
+    granularity: Granularity,
     steps: &[SearchStep],
     text: &mut String,
 ) -> Result<Run, CliError> {
-    let mut told = start.world().events();
+    let mut next_event = start.world().events();
     let mut number = 0;
-    let again = replay_to_state(start, states, grain, steps, |run, step| {
+    let again = replay_to_state(start, states, granularity, steps, |run, step| {
         number += 1;
         let _ = writeln!(text, "{number:>3}. {step}.");
         let scene = TraceContext::of(run);
-        for event in run.events().iter().filter(|event| event.id.0 >= told) {
+        for event in run.events().iter().filter(|event| event.id.0 >= next_event) {
             let line = sentence(event, scene);
             if !matches!(line.kind, EventCategory::Network | EventCategory::Action | EventCategory::Disk) {
                 let _ = writeln!(text, "     {line}");
             }
         }
-        told = run.world().events();
+        next_event = run.world().events();
     });
     let run = again.map_err(|why| {
         CliError::Message(format!(

@@ -153,12 +153,12 @@ pub fn test(arguments: &TestArgs) -> CliResult {
             print_report(&failure.to_terminal_text()).map(|()| CliOutcome::Negative)
         }
         digest => {
-            let storm = |seed, shrinks| Ok(suite.test_fault_run(seed, shrinks));
+            let test_fault_run = |seed, shrinks| Ok(suite.test_fault_run(seed, shrinks));
             campaign::run_shard(
                 arguments,
                 digest.unwrap_or_default(),
                 FAULTS_DURATION_US,
-                &storm,
+                &test_fault_run,
                 seeds,
                 folder,
             )
@@ -262,10 +262,10 @@ impl TestStageResult {
         earlier: &[TestStageResult],
         tells_all: bool,
     ) -> StyledText {
-        let StageOutcome { drills, scenes, storms, steps, notes, failure, .. } = &self.outcome;
+        let StageOutcome { drills, scenes, storms: fault_runs, steps, notes, failure, .. } = &self.outcome;
         let mut text = match failure {
             None => {
-                let runs = [(drills, "drill"), (scenes, "scene"), (storms, "storm"), (steps, "step")];
+                let runs = [(drills, "drill"), (scenes, "scene"), (fault_runs, "storm"), (steps, "step")];
                 let runs: Vec<String> =
                     runs.iter().filter(|(n, _)| **n > 0).map(|(n, what)| pluralise(**n, what)).collect();
                 format!("{head}: passed ({})\n", runs.join(", "))

@@ -21,13 +21,13 @@ pub fn state(run: &Run) -> Vec<String> {
         format!("{} → {}", server.node.id(), server.node.voted_for().map_or("–".into(), |id| id.to_string()))
     };
     let votes: Vec<String> = world.servers().iter().map(vote).collect();
-    let mut said = vec![say!("handout-votes", votes = votes.join(", "))];
+    let mut parts = vec![say!("handout-votes", votes = votes.join(", "))];
 
     for node in world.servers().iter().filter(|server| server.up).map(|server| &server.node) {
         let peers = world.ids().filter(|peer| *peer != node.id());
         let known = peers
             .filter_map(|peer| node.progress(peer).map(|it| format!("{peer} {}/{}", it.next, it.matched)));
-        said.extend(match node.role() {
+        parts.extend(match node.role() {
             Role::Leader(_) => Some(say!(
                 "handout-progress",
                 server = node.id(),
@@ -41,11 +41,11 @@ pub fn state(run: &Run) -> Vec<String> {
     }
 
     let options = changed_options(world.options()).join(", ").replace("option ", "");
-    said.extend((!options.is_empty()).then(|| say!("handout-options", options)));
-    said.extend(
+    parts.extend((!options.is_empty()).then(|| say!("handout-options", options)));
+    parts.extend(
         (world.rules() != Rules::ALL_ON).then(|| say!("handout-rules", rules = rules_off(world.rules()))),
     );
-    said.into_iter().map(String::from).collect()
+    parts.into_iter().map(String::from).collect()
 }
 
 /// Describes each action. In a timed run, it adds the times and the clients' requests, which the diagram

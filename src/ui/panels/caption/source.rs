@@ -40,7 +40,7 @@ impl CaptionCache {
     /// Returns the current caption: a violation, else a notable state of the cluster, else the latest
     /// significant event. After a learner's move in a lesson, that is the move's most important event.
     pub fn update(&mut self, run_store: &RunStore) -> Option<Rc<RunHeadline>> {
-        let news = self.latest_key_event(run_store);
+        let key_event = self.latest_key_event(run_store);
         let violated = run_store.new_violations().into_iter().next();
         let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
         let move_start = if run_store.walkthrough().is_some() { self.since } else { run_store.move_start() };
@@ -50,13 +50,13 @@ impl CaptionCache {
             let violated = violated
                 .filter(|it| it.event.0 < run.world().events())
                 .map(|it| RunHeadline::of_violation(&it));
-            let news = start.and_then(|start| find_most_important(run, start)).or(news);
+            let key_event = start.and_then(|start| find_most_important(run, start)).or(key_event);
             if self.since.is_some_and(|since| run.world().events() <= since) {
                 return None;
             }
 
-            let standing = violated.or_else(|| Some(RunHeadline::of_situation(run, situation(run.world())?)));
-            let mut status = standing.map(Rc::new).or(news)?;
+            let problem = violated.or_else(|| Some(RunHeadline::of_situation(run, situation(run.world())?)));
+            let mut status = problem.map(Rc::new).or(key_event)?;
             if let Some(server) = slow_disk(run.world()).filter(|_| run.violations().is_empty()) {
                 Rc::make_mut(&mut status).detail = say!("panel-caption-disk", server).into();
             }
@@ -85,15 +85,16 @@ impl CaptionCache {
                 {
                     self.key_event = last_decision(run, from).or(self.key_event.take());
                 }
-                LatestHeadline::Found(said) if said.acted && self.since.is_some() => {
+                LatestHeadline::Found(sentence) if sentence.acted && self.since.is_some() => {
                     self.key_event = last_decision(run, from).filter(|_| run.world().is_manual())
                 }
-                LatestHeadline::Found(said) if said.acted && run.world().is_manual() => {
-                    let decision = last_decision(run, said.about.event.0);
-                    self.key_event = decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &said))));
+                LatestHeadline::Found(sentence) if sentence.acted && run.world().is_manual() => {
+                    let decision = last_decision(run, sentence.about.event.0);
+                    self.key_event =
+                        decision.or_else(|| Some(Rc::new(RunHeadline::of_event(run, &sentence))));
                 }
-                LatestHeadline::Found(said) => {
-                    self.key_event = Some(Rc::new(RunHeadline::of_event(run, &said)))
+                LatestHeadline::Found(sentence) => {
+                    self.key_event = Some(Rc::new(RunHeadline::of_event(run, &sentence)))
                 }
                 LatestHeadline::NoNews => {}
                 // The old sentence may no longer be true.
@@ -137,13 +138,15 @@ fn find_most_important(run: &Run, from: u64) -> Option<Rc<RunHeadline>> {
     let events = run.events().iter().rev().take_while(|event| event.id.0 >= from).take(RANKED_MAX);
     let sentences =
         events.filter(|event| !event.guards.is_empty()).map(|event| sentence(event, TraceContext::of(run)));
-    let ranked = sentences.map(|said| (said.claims.iter().filter_map(rank_claim).max(), said));
+    let ranked = sentences
+        .map(|event_sentence| (event_sentence.claims.iter().filter_map(rank_claim).max(), event_sentence));
 
     // A refusal counts only if at most its reply has followed.
     let is_recent = |n: usize, rank: Option<u8>| rank > Some(1) || rank.is_some() && n <= 1;
-    let news = ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
-    let (_, said) = news.min_by_key(|(rank, _)| Reverse(*rank))?;
-    Some(Rc::new(RunHeadline::of_event(run, &said)))
+    let key_event =
+        ranked.enumerate().filter(|(n, (rank, _))| is_recent(*n, *rank)).map(|(_, ranked)| ranked);
+    let (_, event_sentence) = key_event.min_by_key(|(rank, _)| Reverse(*rank))?;
+    Some(Rc::new(RunHeadline::of_event(run, &event_sentence)))
 }
 
 /// Returns the caption for a run without significant events.

@@ -30,10 +30,10 @@ fn LastRequestHistory(props: &ClientDetailsProps) -> Html {
     let id = props.id;
     // Recompute only when the request makes progress, not in every frame.
     let stage = use_view_of(run_store.clone(), id, |run_store, id| source::request_progress(run_store, *id));
-    let told = use_memo((id, stage, run_store.generation()), |(_, stage, _)| {
+    let details = use_memo((id, stage, run_store.generation()), |(_, stage, _)| {
         Some(source::request(&run_store, id, (**stage)?.serial()?))
     });
-    let Some((answer, shown)) = &*told else { return Html::default() };
+    let Some((answer, shown)) = &*details else { return Html::default() };
     html! {
         <>
             { draw_answer(answer) }

@@ -26,11 +26,11 @@ pub fn EntryDetails(props: &EntryDetailsProps) -> Html {
         source::replication_status(run_store, id, index)
     });
     // Search the trace again only when the entry's status changes, not in every frame.
-    let told = use_memo((id, index, Rc::clone(&spread), run_store.generation()), |(_, _, spread, _)| {
+    let details = use_memo((id, index, Rc::clone(&spread), run_store.generation()), |(_, _, spread, _)| {
         Some(source::entry(&run_store, id, index, (**spread)?))
     });
 
-    match &*told {
+    match &*details {
         Some(_) if run_store.is_black_box() => {
             html! { <p>{ say!("panel-entry-applied", server = id, index).into_html() }</p> }
         }

@@ -230,7 +230,7 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: EntryReplicationSt
     let payload = run.world().server(id).and_then(|it| it.node.log().get(index)).map(|entry| &entry.payload);
     let configuration = matches!(payload, Some(Payload::Configuration(_)));
     let text = payload.map(|payload| clip(&payload_text(payload), 200)).unwrap_or_default();
-    let story = entry_history(run, index, term);
+    let history = entry_history(run, index, term);
     let some = |servers: ServerSet| {
         if servers.is_empty() { say!("panel-nowhere").into() } else { TextArgument::from(servers) }
     };
@@ -244,13 +244,13 @@ fn entry_lines(run: &Run, id: ServerId, index: Index, spread: EntryReplicationSt
         line(say!("panel-line-term"), term),
     ];
 
-    if let Some((server, at_us, _)) = story.created {
+    if let Some((server, at_us, _)) = history.created {
         lines.push(line(
             say!("panel-line-created"),
             say!("panel-created", server, at = TextArgument::Moment(at_us)),
         ));
     }
-    if let Some((at_us, _)) = story.committed {
+    if let Some((at_us, _)) = history.committed {
         lines.push(line(say!("panel-line-committed-at"), TextArgument::Moment(at_us)));
     }
     lines

@@ -221,8 +221,8 @@ pub async fn figure(name: &'static str) -> Result<RunDocument, String> {
 
 /// Returns five servers with a fault preset's network and disks, and a client that writes every `every_ms`
 /// milliseconds.
-pub fn fault_preset_setup(sea: &FaultPreset, every_ms: u64) -> Setup {
-    let options = sea.options(&SimOptions { workload_every_us: every_ms * 1000, ..SimOptions::default() });
+pub fn fault_preset_setup(preset: &FaultPreset, every_ms: u64) -> Setup {
+    let options = preset.options(&SimOptions { workload_every_us: every_ms * 1000, ..SimOptions::default() });
     Setup { options, ..Setup::new(5, 1) }
 }
 

@@ -34,9 +34,9 @@ async fn run(name: &'static str, opens: &ExampleSource) -> Option<Timeline> {
             timeline.run_until(ELECTED_US);
             return Some(timeline);
         }
-        ExampleSource::FaultPreset(sea, every_ms) => {
-            let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(sea, *every_ms) };
-            return run_with_actions(&setup, sea.schedules());
+        ExampleSource::FaultPreset(fault_preset, every_ms) => {
+            let setup = Setup { seed: Seed(SEED), ..fault_preset_setup(fault_preset, *every_ms) };
+            return run_with_actions(&setup, fault_preset.schedules());
         }
         ExampleSource::Links(preset) => {
             return run_with_actions(
@@ -70,11 +70,11 @@ mod tests {
     #[test]
     fn raft_keeps_its_properties_in_every_fault_preset_and_goes_on() {
         for (name, opens) in all() {
-            let ExampleSource::FaultPreset(sea, every_ms) = opens else { continue };
-            assert_eq!(sea.name, *name);
-            let mut run = Run::new(&fault_preset_setup(sea, *every_ms)).unwrap();
+            let ExampleSource::FaultPreset(preset, every_ms) = opens else { continue };
+            assert_eq!(preset.name, *name);
+            let mut run = Run::new(&fault_preset_setup(preset, *every_ms)).unwrap();
             run.run_until(ELECTED_US);
-            for action in sea.schedules() {
+            for action in preset.schedules() {
                 assert_eq!(run.act(action).err(), None, "{name}");
             }
             run.run_until(30_000_000);

@@ -62,8 +62,8 @@ impl MeasureStore {
     }
 
     /// Stores a batch's results, unless the slider has moved away from its setting meanwhile.
-    fn end_batch(&mut self, news: JobUpdate) {
-        match (news, self.batch.take(), &mut self.results) {
+    fn end_batch(&mut self, update: JobUpdate) {
+        match (update, self.batch.take(), &mut self.results) {
             (JobUpdate::Measured(values), Some((setting, seed)), Some(results)) => {
                 Rc::make_mut(results).add(&setting, seed, &values);
             }
@@ -85,9 +85,9 @@ fn request_batch(store: &StoreRef<MeasureStore>) {
         }
         None => {
             let receiver = Rc::downgrade(store);
-            let report = move |news| {
+            let report = move |update| {
                 let Some(store) = receiver.upgrade() else { return };
-                store.update(|store| store.end_batch(news));
+                store.update(|store| store.end_batch(update));
                 request_batch(&store);
             };
             let worker = WorkerHandle::start(&job, &[], Box::new(report));

@@ -17,10 +17,10 @@ pub struct ServerQuestionsCacheKey {
 }
 
 pub fn cache_key(run_store: &RunStore, id: ServerId) -> ServerQuestionsCacheKey {
-    let brief = run_store.with_run(|run| run.world().server(id).map(Server::summary));
+    let summary = run_store.with_run(|run| run.world().server(id).map(Server::summary));
     ServerQuestionsCacheKey {
         generation: run_store.generation(),
-        server: brief.map(|it| (it.up, it.role, it.term, it.leader)),
+        server: summary.map(|it| (it.up, it.role, it.term, it.leader)),
     }
 }
 

@@ -25,9 +25,9 @@ pub struct AnswerSheetProps {
 /// The questions and their answers.
 #[component]
 pub fn AnswerSheet(props: &AnswerSheetProps) -> Html {
-    let news = use_job(WorkerJob::Sheet(props.state.clone()), Vec::new());
+    let update = use_job(WorkerJob::Sheet(props.state.clone()), Vec::new());
     let is_printing = use_printing();
-    let (rows, remarks) = match &*news {
+    let (rows, remarks) = match &*update {
         JobUpdate::Table(rows, remarks) => (rows, remarks),
         JobUpdate::Failed(why) => return join(vec![element("p", why), props.children.clone()]),
         _ => return element("p", &say!("sheet-working").to_string()),

@@ -53,7 +53,7 @@ pub fn view(run_store: &RunStore) -> StateTableView {
 fn rows(world: &World) -> Vec<StateTableServer> {
     let servers = world.servers();
     let row = |server: &Server| {
-        let brief = server.summary();
+        let summary = server.summary();
         let some = |id: Option<ServerId>| id.map_or_else(|| TextArgument::from("–"), TextArgument::from);
         let timer = [Timer::Election, Timer::Heartbeat].into_iter().find_map(|timer| server.timer(timer));
         let id = server.node.id();
@@ -71,40 +71,40 @@ fn rows(world: &World) -> Vec<StateTableServer> {
         let first = (log.last_index().0.saturating_sub(ROWS_MAX as u64) + 1).max(log.first_index().0);
         let entries = (first..=log.last_index().0).filter_map(|index| {
             let entry = log.get(Index(index))?;
-            let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= brief.commit.0);
+            let (what, committed) = (clip(&payload_text(&entry.payload), 40), index <= summary.commit.0);
             Some(say!("panel-table-entry", index, what, term = entry_term_text(entry.term), committed))
         });
 
         if world.is_black_box() {
             let mut cells = vec![TextArgument::from("?"); LINES];
-            (cells[0], cells[APPLIED_LINE]) = (state, brief.applied.into());
+            (cells[0], cells[APPLIED_LINE]) = (state, summary.applied.into());
             if server.up {
-                cells[1] = brief.term.into();
+                cells[1] = summary.term.into();
             }
-            return StateTableServer { id, cells, entries: brief.last_index.0, log: entries.collect() };
+            return StateTableServer { id, cells, entries: summary.last_index.0, log: entries.collect() };
         }
 
         StateTableServer {
             id,
             cells: vec![
                 state,
-                brief.term.into(),
-                some(brief.voted_for),
-                format!("{} / {}", brief.last_index, brief.last_term).into(),
-                brief.durable_index.into(),
-                match brief.first_index.0 {
+                summary.term.into(),
+                some(summary.voted_for),
+                format!("{} / {}", summary.last_index, summary.last_term).into(),
+                summary.durable_index.into(),
+                match summary.first_index.0 {
                     1 => "–".into(),
                     first => say!("panel-table-snapshot", last = first - 1).into(),
                 },
-                brief.commit.into(),
-                brief.applied.into(),
-                some(brief.leader),
+                summary.commit.into(),
+                summary.applied.into(),
+                some(summary.leader),
                 timer.map_or_else(|| "–".into(), |timer| TextArgument::Moment(timer.fires_us)),
-                brief.configuration.to_string().into(),
+                summary.configuration.to_string().into(),
                 known(progress.map(|it| it.next)),
                 known(progress.map(|it| it.matched)),
             ],
-            entries: brief.last_index.0,
+            entries: summary.last_index.0,
             log: entries.collect(),
         }
     };

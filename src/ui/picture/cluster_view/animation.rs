@@ -68,10 +68,10 @@ impl ClusterAnimator {
         if self.canvas.is_none() {
             self.canvas = MessageCanvas::beside(root);
         }
-        if let Some(easel) = &mut self.canvas
+        if let Some(canvas) = &mut self.canvas
             && self.view.as_ref().is_none_or(|before| before.geometry != view.geometry)
         {
-            easel.fit(view.geometry);
+            canvas.fit(view.geometry);
         }
 
         // List what the arcs show, in the document order of their elements.
@@ -98,8 +98,8 @@ impl ClusterAnimator {
 
     /// Adapts the canvas after the view was resized.
     pub fn fit(&mut self) {
-        if let (Some(easel), Some(view)) = (&mut self.canvas, &self.view) {
-            easel.fit(view.geometry);
+        if let (Some(canvas), Some(view)) = (&mut self.canvas, &self.view) {
+            canvas.fit(view.geometry);
             self.seen = None;
         }
     }
@@ -122,13 +122,13 @@ impl ClusterAnimator {
         }
 
         self.painted_us = moment.view_us;
-        if let Some(easel) = &mut self.canvas {
-            easel.clear();
+        if let Some(canvas) = &mut self.canvas {
+            canvas.clear();
             let crowded = run_store.is_crowded();
             for MovingMessage { packet, way, sprite } in &self.flying {
                 let part = fraction(packet.name.sent_us, packet.arrives_us, moment.view_us);
                 // With many messages, sub-pixel motion is not worth its cost.
-                easel.draw_sprite(sprite, pose(packet, *way, part, self.reduced_motion), crowded);
+                canvas.draw_sprite(sprite, pose(packet, *way, part, self.reduced_motion), crowded);
             }
         }
         self.paint_flows(run_store, &view, moment);
@@ -142,27 +142,27 @@ impl ClusterAnimator {
             // Count a moving message as nearer, since it is harder to hit.
             (packet.clone(), pose(packet, *way, part, self.reduced_motion).at.distance(at) * 0.75)
         });
-        let standing = view.packets.iter().map(|packet| {
+        let stationary = view.packets.iter().map(|packet| {
             let way = view.geometry.message_path(&view.places, packet.name.from, packet.name.to);
             (packet.clone(), pose(packet, way, packet.stopped_at.unwrap_or_default(), false).at.distance(at))
         });
 
         let reach = 22.0 * view.geometry.message_scale();
-        MessagesAtPointer(moving.chain(standing).filter(|(_, distance)| *distance < reach).collect())
+        MessagesAtPointer(moving.chain(stationary).filter(|(_, distance)| *distance < reach).collect())
     }
 
     fn refresh_flying(&mut self, run_store: &RunStore, view: &ClusterView) {
         self.flying.clear();
         self.fastest = 0.0;
-        let Some(easel) = &mut self.canvas else { return };
-        easel.set_theme(current_theme(), view.geometry);
+        let Some(canvas) = &mut self.canvas else { return };
+        canvas.set_theme(current_theme(), view.geometry);
         if view.flow {
-            self.flow_colour = easel.flow_colour();
+            self.flow_colour = canvas.flow_colour();
         }
 
         for packet in source::list_moving(run_store, view.geometry) {
             let way = view.geometry.message_path(&view.places, packet.name.from, packet.name.to);
-            if let Some(sprite) = easel.sprite(&packet, MessageDirection::of(way)) {
+            if let Some(sprite) = canvas.sprite(&packet, MessageDirection::of(way)) {
                 let travel_us = packet.arrives_us.saturating_sub(packet.name.sent_us).max(1);
                 self.fastest = self.fastest.max(way.from.distance(way.to) / travel_us as f64);
                 self.flying.push(MovingMessage { packet, way, sprite });
@@ -189,7 +189,7 @@ impl ClusterAnimator {
 
     /// Draws a line on each link whose thickness shows the amount of traffic.
     fn paint_flows(&mut self, run_store: &RunStore, view: &ClusterView, moment: AnimationFrame) {
-        let Some(easel) = self.canvas.as_mut().filter(|_| view.flow) else {
+        let Some(canvas) = self.canvas.as_mut().filter(|_| view.flow) else {
             self.flows.clear();
             return;
         };
@@ -207,7 +207,7 @@ impl ClusterAnimator {
                     Endpoint::Server(link.a),
                     Endpoint::Server(link.b),
                 );
-                easel.draw_flow(&self.flow_colour, way, shown);
+                canvas.draw_flow(&self.flow_colour, way, shown);
             }
         }
     }

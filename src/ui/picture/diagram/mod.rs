@@ -45,8 +45,8 @@ struct OpenDiagram(Option<DiagramCanvas>);
 /// Returns the visible part of the diagram as a printable SVG, with its width and height. `None` if the
 /// diagram is closed.
 pub fn export_svg(run_store: &RunStore) -> Option<(String, f64, f64)> {
-    let easel = run_store.store::<OpenDiagram>().read().0.clone()?;
-    Some(easel.read(|board| {
+    let canvas = run_store.store::<OpenDiagram>().read().0.clone()?;
+    Some(canvas.read(|board| {
         let (width, height) = svg_size(&board.sheet);
         (svg(&board.sheet, board.highlight.as_ref(), board.at_cursor()), width, height)
     }))
@@ -59,18 +59,19 @@ pub fn DiagramPanel() -> Html {
     let page = use_page();
     let canvas = use_node_ref();
     let update = use_force_update();
-    let easel = (*use_memo((), |()| DiagramCanvas::new(canvas.clone(), update))).clone();
-    use_events(&easel, &run_store);
+    let diagram_canvas = (*use_memo((), |()| DiagramCanvas::new(canvas.clone(), update))).clone();
+    use_events(&diagram_canvas, &run_store);
     let selected = use_view(source::selected_entry);
 
-    let fingers = use_pointer_handler(&easel, &run_store);
-    let onkeydown = key_handler(&easel, &run_store);
+    let fingers = use_pointer_handler(&diagram_canvas, &run_store);
+    let onkeydown = key_handler(&diagram_canvas, &run_store);
     // A change of theme triggers a CSS transition of the canvas's colour. Repaint when it ends.
-    let ontransitionend = clone!([easel], move |_: TransitionEvent| easel.repaint());
-    let ondblclick = clone!([easel, run_store], move |_: MouseEvent| seek_to_cursor(&easel, &run_store));
+    let ontransitionend = clone!([diagram_canvas], move |_: TransitionEvent| diagram_canvas.repaint());
+    let ondblclick =
+        clone!([diagram_canvas, run_store], move |_: MouseEvent| seek_to_cursor(&diagram_canvas, &run_store));
     let close = move |_: MouseEvent| page.dispatch(PageStateChange::Diagram(false));
 
-    let (events, first, lines, folded) = easel.read(|board| {
+    let (events, first, lines, folded) = diagram_canvas.read(|board| {
         let diagram = &board.sheet.diagram;
         let folded = (0..board.sheet.bands().len()).filter(|&band| board.sheet.is_folded(band)).count();
         (
@@ -86,29 +87,30 @@ pub fn DiagramPanel() -> Html {
             data-first={first.to_string()} data-lines={lines.to_string()} data-folded={folded.to_string()}>
             <header class="panel-head">
                 <h2>{ say!("diagram-name").into_html() }</h2>
-                { toolbar::draw_range_controls(&easel, &run_store) }
+                { toolbar::draw_range_controls(&diagram_canvas, &run_store) }
                 <button type="button" class="button icon" onclick={close} aria-label={say!("diagram-close").to_string()} title={say!("diagram-close-key").to_string()}>{ "✕" }</button>
             </header>
-            { toolbar::draw_toolbar(&easel, &run_store) }
+            { toolbar::draw_toolbar(&diagram_canvas, &run_store) }
             <div class="diagram-sheet">
                 <canvas ref={canvas} class="diagram-canvas" tabindex="0" role="application" {onkeydown} {ontransitionend}
                     aria-label={say!("diagram-keys").to_string()}
                     aria-describedby="diagram-now" onpointerdown={fingers.clone()} onpointermove={fingers.clone()}
                     onpointerup={fingers.clone()} onpointercancel={fingers} {ondblclick} />
             </div>
-            { describe(&easel, &run_store, *selected) }
+            { describe(&diagram_canvas, &run_store, *selected) }
         </section>
     }
 }
 
 /// Subscribes the diagram to changes of the run, of the canvas's size, and to the mouse wheel.
 #[hook]
-fn use_events(easel: &DiagramCanvas, run_store: &RunStore) {
-    use_effect_with((easel.clone(), run_store.clone()), |(easel, run_store)| {
-        let look = clone!([easel, run_store], move || {
-            let (changed, soon) = easel.change_viewport(|board| board.sync_with_run(&run_store, now_ms()));
+fn use_events(diagram_canvas: &DiagramCanvas, run_store: &RunStore) {
+    use_effect_with((diagram_canvas.clone(), run_store.clone()), |(diagram_canvas, run_store)| {
+        let look = clone!([diagram_canvas, run_store], move || {
+            let (changed, soon) =
+                diagram_canvas.change_viewport(|board| board.sync_with_run(&run_store, now_ms()));
             if changed {
-                easel.change(|_| ());
+                diagram_canvas.change(|_| ());
             }
             soon
         });
@@ -117,26 +119,32 @@ fn use_events(easel: &DiagramCanvas, run_store: &RunStore) {
             move || pending.set(look().then(|| Timeout::new(RETRY_MS, clone!([look], move || _ = look()))));
 
         let open = run_store.store::<OpenDiagram>();
-        open.update(|open| open.0 = Some(easel.clone()));
-        easel.measure();
+        open.update(|open| open.0 = Some(diagram_canvas.clone()));
+        diagram_canvas.measure();
         watch();
 
         let subscription = run_store.subscribe(watch);
-        let listeners = easel.canvas().map(|canvas| {
-            let wheel =
-                listen(&canvas, "wheel", clone!([easel], move |event| pointer::turn_wheel(&easel, event)));
-            (wheel, ResizeListener::watch(&canvas, clone!([easel], move || easel.measure())))
+        let listeners = diagram_canvas.canvas().map(|canvas| {
+            let wheel = listen(
+                &canvas,
+                "wheel",
+                clone!([diagram_canvas], move |event| pointer::turn_wheel(&diagram_canvas, event)),
+            );
+            (
+                wheel,
+                ResizeListener::watch(&canvas, clone!([diagram_canvas], move || diagram_canvas.measure())),
+            )
         });
         move || drop((subscription, listeners, open.update(|open| open.0.take())))
     });
 }
 
-fn key_handler(easel: &DiagramCanvas, run_store: &RunStore) -> Callback<KeyboardEvent> {
-    let easel = easel.clone();
+fn key_handler(canvas: &DiagramCanvas, run_store: &RunStore) -> Callback<KeyboardEvent> {
+    let canvas = canvas.clone();
     let run_store = run_store.clone();
     Callback::from(move |event: KeyboardEvent| {
         let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
-        if plain && handle_key(&easel, &run_store, &event.key()) {
+        if plain && handle_key(&canvas, &run_store, &event.key()) {
             // Keep the key from triggering the page's global shortcuts.
             event.prevent_default();
             event.stop_propagation();
@@ -145,8 +153,8 @@ fn key_handler(easel: &DiagramCanvas, run_store: &RunStore) -> Callback<Keyboard
 }
 
 /// Handles a key press, and returns whether the diagram uses that key.
-fn handle_key(easel: &DiagramCanvas, run_store: &RunStore, key: &str) -> bool {
-    let walk = |walk| _ = easel.change(|board| board.move_cursor(walk));
+fn handle_key(canvas: &DiagramCanvas, run_store: &RunStore, key: &str) -> bool {
+    let walk = |walk| _ = canvas.change(|board| board.move_cursor(walk));
     match key {
         "ArrowRight" => walk(CursorMove::Later),
         "ArrowLeft" => walk(CursorMove::Earlier),
@@ -154,22 +162,24 @@ fn handle_key(easel: &DiagramCanvas, run_store: &RunStore, key: &str) -> bool {
         "ArrowDown" => walk(CursorMove::Down),
         "Home" => walk(CursorMove::First),
         "End" => walk(CursorMove::Last),
-        "+" | "=" => zoom(easel, ZOOM),
-        "-" => zoom(easel, 1.0 / ZOOM),
-        "PageUp" => pan(easel, -PAGE),
-        "PageDown" => pan(easel, PAGE),
-        "Enter" => return enter(easel, run_store),
-        "Escape" if easel.read(|board| board.highlight.is_some()) => easel.change(state::DiagramState::clear),
+        "+" | "=" => zoom(canvas, ZOOM),
+        "-" => zoom(canvas, 1.0 / ZOOM),
+        "PageUp" => pan(canvas, -PAGE),
+        "PageDown" => pan(canvas, PAGE),
+        "Enter" => return enter(canvas, run_store),
+        "Escape" if canvas.read(|board| board.highlight.is_some()) => {
+            canvas.change(state::DiagramState::clear)
+        }
         _ => return false,
     }
     true
 }
 
-fn enter(easel: &DiagramCanvas, run_store: &RunStore) -> bool {
-    let cursor = easel.read(|board| board.cursor);
+fn enter(canvas: &DiagramCanvas, run_store: &RunStore) -> bool {
+    let cursor = canvas.read(|board| board.cursor);
     match cursor {
-        Some(DiagramCursor::Event(id)) => choose(easel, run_store, id),
-        Some(DiagramCursor::Band(..)) => easel.change(|board| {
+        Some(DiagramCursor::Event(id)) => choose(canvas, run_store, id),
+        Some(DiagramCursor::Band(..)) => canvas.change(|board| {
             if let Some(band) = board.band_at_cursor() {
                 board.toggle(band);
             }
@@ -179,24 +189,24 @@ fn enter(easel: &DiagramCanvas, run_store: &RunStore) -> bool {
     true
 }
 
-fn choose(easel: &DiagramCanvas, run_store: &RunStore, id: EventId) {
-    easel.change(|board| board.choose(id));
+fn choose(canvas: &DiagramCanvas, run_store: &RunStore, id: EventId) {
+    canvas.change(|board| board.choose(id));
     run_store.select(Some(SelectedItem::Event(id)));
 }
 
 /// Moves the run to the moment just after the event under the keyboard cursor.
-fn seek_to_cursor(easel: &DiagramCanvas, run_store: &RunStore) {
-    if let Some(DiagramCursor::Event(id)) = easel.read(|board| board.cursor) {
+fn seek_to_cursor(canvas: &DiagramCanvas, run_store: &RunStore) {
+    if let Some(DiagramCursor::Event(id)) = canvas.read(|board| board.cursor) {
         run_store.seek(SeekTarget::Events(id.0 + 1));
     }
 }
 
-fn pan(easel: &DiagramCanvas, widths: f64) {
-    easel.change_viewport(|board| board.sheet.pan(board.sheet.size().0 * widths));
+fn pan(canvas: &DiagramCanvas, widths: f64) {
+    canvas.change_viewport(|board| board.sheet.pan(board.sheet.size().0 * widths));
 }
 
-fn zoom(easel: &DiagramCanvas, factor: f64) {
-    easel.change_viewport(|board| {
+fn zoom(canvas: &DiagramCanvas, factor: f64) {
+    canvas.change_viewport(|board| {
         // Zoom around the cursor if it is visible, or else around the centre.
         let (width, _) = board.sheet.size();
         let at = board.at_cursor().and_then(|place| board.sheet.at(place)).map(|(x, _)| x);
@@ -207,12 +217,12 @@ fn zoom(easel: &DiagramCanvas, factor: f64) {
 
 /// Renders the text below the canvas: the event under the cursor, the highlight, and the followed entry's
 /// history.
-fn describe(easel: &DiagramCanvas, run_store: &RunStore, selected: Option<(Index, Term)>) -> Html {
-    let told = easel.read(state::DiagramState::describe_cursor);
-    let lit = easel.read(|board| {
+fn describe(canvas: &DiagramCanvas, run_store: &RunStore, selected: Option<(Index, Term)>) -> Html {
+    let description = canvas.read(state::DiagramState::describe_cursor);
+    let lit = canvas.read(|board| {
         board.cone.as_ref().map(|cone| (cone.past, cone.future, toolbar::relation_key(cone.relation)))
     });
-    let entry = easel.read(|board| {
+    let entry = canvas.read(|board| {
         let Some(DiagramCursor::Event(id)) = board.cursor else { return None };
         let place = board.sheet.diagram.place(id)?;
         let index = board.sentence(id)?.about.index.filter(|index| index.0 > 0)?;
@@ -221,14 +231,14 @@ fn describe(easel: &DiagramCanvas, run_store: &RunStore, selected: Option<(Index
     });
     let offered = entry.or(selected);
 
-    let at_event = easel.read(|board| board.at_cursor().is_some());
-    let go = clone!([easel, run_store], move |_: MouseEvent| seek_to_cursor(&easel, &run_store));
-    let follow = |index, term| clone!([easel], move || easel.change(|board| board.follow(index, term)));
+    let at_event = canvas.read(|board| board.at_cursor().is_some());
+    let go = clone!([canvas, run_store], move |_: MouseEvent| seek_to_cursor(&canvas, &run_store));
+    let follow = |index, term| clone!([canvas], move || canvas.change(|board| board.follow(index, term)));
 
     html! {
             <div class="diagram-told">
                 <p id="diagram-now" class="diagram-now" role="status">
-                    { told.unwrap_or_else(|| say!("diagram-hint")).into_html() }
+                    { description.unwrap_or_else(|| say!("diagram-hint")).into_html() }
                 </p>
                 if let Some((past, future, relation)) = lit {
                     <p class="diagram-lit" data-past={past.to_string()} data-future={future.to_string()}>
@@ -244,14 +254,14 @@ fn describe(easel: &DiagramCanvas, run_store: &RunStore, selected: Option<(Index
                     { button("diagram-follow-this", say!("diagram-follow-this", index, term), "small", follow(index, term)) }
                 }
                 </div>
-                { draw_entry_history(easel, run_store) }
+                { draw_entry_history(canvas, run_store) }
             </div>
         }
 }
 
 /// Lists the events that involve the followed log entry.
-fn draw_entry_history(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
-    let Some(follow) = easel.read(|board| board.follow.clone()) else { return Html::default() };
+fn draw_entry_history(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let Some(follow) = canvas.read(|board| board.follow.clone()) else { return Html::default() };
     let title = say!("diagram-way", index = follow.index, term = follow.term).to_string();
     html! {
         <div class="diagram-way">
@@ -260,21 +270,21 @@ fn draw_entry_history(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
                 <p>{ say!("diagram-way-empty").into_html() }</p>
             }
             <ol class="diagram-steps" aria-label={title} onkeydown={|event| dom::focus_adjacent_row(&event, "li")}>
-                { for follow.steps.iter().enumerate().map(|(n, step)| step_row(n, step, easel, run_store)) }
+                { for follow.steps.iter().enumerate().map(|(n, step)| step_row(n, step, canvas, run_store)) }
             </ol>
             if follow.more > 0 { <p>{ say!("diagram-way-more", count = follow.more).into_html() }</p> }
         </div>
     }
 }
 
-fn step_row(n: usize, step: &EntryPathStep, easel: &DiagramCanvas, run_store: &RunStore) -> Html {
-    let time = TextArgument::Moment(easel.read(|board| board.time_us(step.place)));
-    let easel = easel.clone();
+fn step_row(n: usize, step: &EntryPathStep, canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let time = TextArgument::Moment(canvas.read(|board| board.time_us(step.place)));
+    let canvas = canvas.clone();
     let run_store = run_store.clone();
     let id = step.event;
     let at_us = step.at_us;
     let onclick = move |_: MouseEvent| {
-        easel.change(|board| {
+        canvas.change(|board| {
             board.cursor = Some(DiagramCursor::Event(id));
             board.sheet.reveal(at_us);
         });

@@ -45,23 +45,23 @@ fn at(event: &PointerEvent) -> (f64, f64) {
 
 /// Returns the handler of the canvas's pointer events: a drag pans, a pinch zooms, and a click selects.
 #[hook]
-pub fn use_pointer_handler(easel: &DiagramCanvas, run_store: &RunStore) -> Callback<PointerEvent> {
+pub fn use_pointer_handler(canvas: &DiagramCanvas, run_store: &RunStore) -> Callback<PointerEvent> {
     let fingers = use_mut_ref(PressedPointers::default);
-    Callback::from(clone!([easel, run_store], move |event: PointerEvent| match event.type_().as_str() {
-        "pointerdown" => press(&mut fingers.borrow_mut(), &easel, &event),
-        "pointermove" => moved(&mut fingers.borrow_mut(), &easel, &event),
-        "pointerup" => release(&mut fingers.borrow_mut(), &easel, &run_store, &event),
+    Callback::from(clone!([canvas, run_store], move |event: PointerEvent| match event.type_().as_str() {
+        "pointerdown" => press(&mut fingers.borrow_mut(), &canvas, &event),
+        "pointermove" => moved(&mut fingers.borrow_mut(), &canvas, &event),
+        "pointerup" => release(&mut fingers.borrow_mut(), &canvas, &run_store, &event),
         _ => fingers.borrow_mut().down.clear(),
     }))
 }
 
-fn press(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEvent) {
+fn press(fingers: &mut PressedPointers, diagram_canvas: &DiagramCanvas, event: &PointerEvent) {
     if event.button() != 0 {
         return;
     }
 
     // If capturing fails, the drag merely ends at the canvas's edge.
-    let _ = easel.canvas().map(|canvas| canvas.set_pointer_capture(event.pointer_id()));
+    let _ = diagram_canvas.canvas().map(|canvas| canvas.set_pointer_capture(event.pointer_id()));
     let (x, y) = at(event);
     if fingers.down.is_empty() {
         fingers.moved = 0.0;
@@ -71,16 +71,21 @@ fn press(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEv
     fingers.down.push(PressedPointer { id: event.pointer_id(), x, y });
 }
 
-fn release(fingers: &mut PressedPointers, easel: &DiagramCanvas, run_store: &RunStore, event: &PointerEvent) {
+fn release(
+    fingers: &mut PressedPointers,
+    canvas: &DiagramCanvas,
+    run_store: &RunStore,
+    event: &PointerEvent,
+) {
     let is_click = fingers.down.len() == 1 && fingers.find(event).is_some() && fingers.moved < DRAG_MIN_PX;
     fingers.down.retain(|finger| finger.id != event.pointer_id());
     let (x, y) = at(event);
-    if is_click && let Some(id) = easel.change(|board| board.click(x, y)) {
+    if is_click && let Some(id) = canvas.change(|board| board.click(x, y)) {
         run_store.select(Some(SelectedItem::Event(id)));
     }
 }
 
-fn moved(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEvent) {
+fn moved(fingers: &mut PressedPointers, canvas: &DiagramCanvas, event: &PointerEvent) {
     let (x, y) = at(event);
     let before = fingers.span();
     let Some(finger) = fingers.find(event) else { return };
@@ -89,24 +94,24 @@ fn moved(fingers: &mut PressedPointers, easel: &DiagramCanvas, event: &PointerEv
     fingers.moved += dx.abs() + dy.abs();
 
     match (before, fingers.span()) {
-        (Some((apart, middle)), Some((now_apart, now_middle))) => easel.change_viewport(|board| {
+        (Some((apart, middle)), Some((now_apart, now_middle))) => canvas.change_viewport(|board| {
             board.sheet.pan(middle - now_middle);
             board.sheet.zoom(now_apart / apart, now_middle);
         }),
-        _ if fingers.moved >= DRAG_MIN_PX => easel.change_viewport(|board| board.sheet.pan(-dx)),
+        _ if fingers.moved >= DRAG_MIN_PX => canvas.change_viewport(|board| board.sheet.pan(-dx)),
         _ => {}
     }
 }
 
 /// Zooms around the pointer, or pans with Shift or a sideways wheel. It needs a listener outside Yew, whose
 /// passive listeners cannot keep the page from scrolling.
-pub fn turn_wheel(easel: &DiagramCanvas, event: &WheelEvent) {
+pub fn turn_wheel(canvas: &DiagramCanvas, event: &WheelEvent) {
     event.prevent_default();
     let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { 24.0 } else { 1.0 };
     let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
     let x = f64::from(event.offset_x());
 
-    easel.change_viewport(|board| {
+    canvas.change_viewport(|board| {
         if event.shift_key() {
             board.sheet.pan(dx + dy);
         } else {

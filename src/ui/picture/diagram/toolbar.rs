@@ -26,45 +26,45 @@ pub fn relation_key(relation: CausalRelation) -> &'static str {
     }
 }
 
-pub fn draw_toolbar(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
+pub fn draw_toolbar(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
     let tool = |name: &'static str, label: &str, title: LocalizedText, does: fn(&DiagramCanvas)| {
-        let easel = easel.clone();
+        let canvas = canvas.clone();
         html! {
-            <button key={name} type="button" class="button small" data-do={name} title={title.to_string()} onclick={move |_: MouseEvent| does(&easel)}>{ label.to_owned() }</button>
+            <button key={name} type="button" class="button small" data-do={name} title={title.to_string()} onclick={move |_: MouseEvent| does(&canvas)}>{ label.to_owned() }</button>
         }
     };
     html! {
         <div class="diagram-tools">
             <div class="group" role="group" aria-label={say!("diagram-view").to_string()}>
-                { tool("diagram-out", "−", say!("tape-zoom-out-key"), |easel| zoom(easel, 1.0 / ZOOM)) }
-                { tool("diagram-in", "+", say!("tape-zoom-in-key"), |easel| zoom(easel, ZOOM)) }
-                { tool("diagram-fit", &String::from(say!("diagram-fit")), say!("diagram-fit-about"), |easel| easel.change_viewport(|board| board.sheet.fit())) }
-                { tool("diagram-back", "◀", say!("diagram-back"), |easel| pan(easel, -0.5)) }
-                { tool("diagram-on", "▶", say!("diagram-on"), |easel| pan(easel, 0.5)) }
+                { tool("diagram-out", "−", say!("tape-zoom-out-key"), |canvas| zoom(canvas, 1.0 / ZOOM)) }
+                { tool("diagram-in", "+", say!("tape-zoom-in-key"), |canvas| zoom(canvas, ZOOM)) }
+                { tool("diagram-fit", &String::from(say!("diagram-fit")), say!("diagram-fit-about"), |canvas| canvas.change_viewport(|board| board.sheet.fit())) }
+                { tool("diagram-back", "◀", say!("diagram-back"), |canvas| pan(canvas, -0.5)) }
+                { tool("diagram-on", "▶", say!("diagram-on"), |canvas| pan(canvas, 0.5)) }
             </div>
-            if !easel.read(|board| board.is_by_steps) { { draw_fold_button(easel) } }
-            { draw_relation_list(easel) }
-            { draw_follow_form(easel, run_store) }
+            if !canvas.read(|board| board.is_by_steps) { { draw_fold_button(canvas) } }
+            { draw_relation_list(canvas) }
+            { draw_follow_form(canvas, run_store) }
             { draw_legend() }
         </div>
     }
 }
 
-fn draw_fold_button(easel: &DiagramCanvas) -> Html {
-    let (fold, count) = easel.read(|board| (board.fold, board.sheet.bands().len()));
-    let onclick = clone!([easel], move |_: MouseEvent| easel.change(|board| board.fold_all(!fold)));
+fn draw_fold_button(canvas: &DiagramCanvas) -> Html {
+    let (fold, count) = canvas.read(|board| (board.fold, board.sheet.bands().len()));
+    let onclick = clone!([canvas], move |_: MouseEvent| canvas.change(|board| board.fold_all(!fold)));
     let title = say!("diagram-fold-about", count).to_string();
     html! {
         <button type="button" class="button small" data-do="diagram-fold" aria-pressed={fold.to_string()} {title} {onclick}>{ say!("diagram-fold").into_html() }</button>
     }
 }
 
-fn draw_relation_list(easel: &DiagramCanvas) -> Html {
-    let now = easel.read(|board| board.relation);
-    let onchange = clone!([easel], move |event: Event| {
+fn draw_relation_list(canvas: &DiagramCanvas) -> Html {
+    let now = canvas.read(|board| board.relation);
+    let onchange = clone!([canvas], move |event: Event| {
         let value = value_of(&event);
         if let Some(relation) = RELATIONS.into_iter().find(|it| relation_key(*it) == value) {
-            easel.change(|board| board.set_relation(relation));
+            canvas.change(|board| board.set_relation(relation));
         }
     });
     html! {
@@ -76,17 +76,17 @@ fn draw_relation_list(easel: &DiagramCanvas) -> Html {
     }
 }
 
-fn draw_follow_form(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
-    let following = easel.read(|board| board.following);
-    let onsubmit = clone!([easel, run_store], move |event: SubmitEvent| {
+fn draw_follow_form(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let following = canvas.read(|board| board.following);
+    let onsubmit = clone!([canvas, run_store], move |event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_dyn_into::<HtmlFormElement>();
         match form.as_ref().and_then(|form| number(form, "index").zip(number(form, "term"))) {
-            Some((index, term)) => easel.change(|board| board.follow(Index(index), Term(term))),
+            Some((index, term)) => canvas.change(|board| board.follow(Index(index), Term(term))),
             None => run_store.notify(NoticeKind::Error, say!("diagram-follow-which")),
         }
     });
-    let stop = clone!([easel], move || easel.change(super::state::DiagramState::clear));
+    let stop = clone!([canvas], move || canvas.change(super::state::DiagramState::clear));
     html! {
         <form class="group" {onsubmit} aria-label={say!("diagram-follow-form").to_string()}>
             <input class="field diagram-number" name="index" inputmode="numeric" aria-label={say!("diagram-follow-index").to_string()} placeholder={say!("log-index").to_string()} autocomplete="off" maxlength="12" />
@@ -106,8 +106,8 @@ fn number(form: &HtmlFormElement, name: &str) -> Option<u64> {
 }
 
 /// Shows which range of events is loaded, with buttons to load another.
-pub fn draw_range_controls(easel: &DiagramCanvas, run_store: &RunStore) -> Html {
-    let (first, last, known, around) = easel.read(|board| {
+pub fn draw_range_controls(canvas: &DiagramCanvas, run_store: &RunStore) -> Html {
+    let (first, last, known, around) = canvas.read(|board| {
         let events = board.sheet.diagram.events();
         let number = |event: Option<&std::sync::Arc<crate::sim::Event>>| event.map(|event| event.id.0);
         (number(events.first()), number(events.last()), board.known, board.around)
@@ -118,7 +118,7 @@ pub fn draw_range_controls(easel: &DiagramCanvas, run_store: &RunStore) -> Html 
 
     let half = EVENTS_MAX as u64 / 2;
     let go = |around: Option<u64>| {
-        clone!([easel, run_store], move || easel.change(|board| board.load_around(&run_store, around)))
+        clone!([canvas, run_store], move || canvas.change(|board| board.load_around(&run_store, around)))
     };
     html! {
         <div class="group diagram-stretch">

@@ -8,15 +8,15 @@ use crate::ui::picture::{join_clauses, role_key};
 use std::fmt::Display;
 
 /// Describes a server's role and term, and whether it is running.
-fn status_text(tape: &TermHistory, standing: ServerLaneState) -> LocalizedText {
-    let ServerLaneState { life, role, term } = standing;
+fn status_text(history: &TermHistory, lane_state: ServerLaneState) -> LocalizedText {
+    let ServerLaneState { life, role, term } = lane_state;
     let life = match life {
         ProcessStatus::Up => "up",
         ProcessStatus::Paused => "paused",
         ProcessStatus::Down => "down",
         ProcessStatus::Retired => "retired",
     };
-    let role = if tape.is_black_box() && role != RoleName::Leader { "unknown" } else { role_key(role) };
+    let role = if history.is_black_box() && role != RoleName::Leader { "unknown" } else { role_key(role) };
     say!("tape-standing", life, role = say!("stage-role", role), term)
 }
 
@@ -31,11 +31,11 @@ pub fn place_text(measure: AxisUnit, place: f64) -> String {
 
 /// Describes the current moment for a screen reader: its time, leaders, crashed servers and partition.
 #[must_use]
-pub fn moment_text(tape: &TermHistory, us: f64, events: u64) -> String {
+pub fn moment_text(history: &TermHistory, us: f64, events: u64) -> String {
     let mut text = vec![say!("tape-event", event = events)];
     let before = text.len();
     let mut down = Vec::new();
-    for (lane, id) in tape.lanes().iter().zip(ServerId::first(tape.lanes().len() as u8)) {
+    for (lane, id) in history.lanes().iter().zip(ServerId::first(history.lanes().len() as u8)) {
         let Some(point) = lane.at(events) else { continue };
         match point.what {
             ServerLaneState { life: ProcessStatus::Down, .. } => down.push(id),
@@ -56,8 +56,8 @@ pub fn moment_text(tape: &TermHistory, us: f64, events: u64) -> String {
         text.push(say!("tape-down", servers = all(down)));
     }
 
-    let servers = tape.lanes().len() as u8;
-    let sides = tape.cuts().at(events).map(|cuts| sides(&cuts.what, servers));
+    let servers = history.lanes().len() as u8;
+    let sides = history.cuts().at(events).map(|cuts| sides(&cuts.what, servers));
     if let Some(sides) = sides.filter(|sides| sides.len() > 1) {
         // Write each side in braces, since a list of lists would have too many commas.
         text.push(say!("tape-sides", sides = all(sides.iter().map(ToString::to_string))));
@@ -87,8 +87,8 @@ fn mark_text<T: Display>(mark: &HistoryMark, action: impl FnOnce() -> Option<T>)
 
 /// Returns the lane of the leader with the highest term at a position on the axis.
 #[must_use]
-pub fn leading_lane(tape: &TermHistory, measure: AxisUnit, place: f64) -> Option<usize> {
-    let leaders = tape.lanes().iter().enumerate().filter_map(|(n, lane)| {
+pub fn leading_lane(history: &TermHistory, measure: AxisUnit, place: f64) -> Option<usize> {
+    let leaders = history.lanes().iter().enumerate().filter_map(|(n, lane)| {
         let ServerLaneState { life, role, term } = at(lane, measure, place)?.what;
         matches!((life, role), (ProcessStatus::Up | ProcessStatus::Paused, RoleName::Leader))
             .then_some((term, n))
@@ -99,7 +99,7 @@ pub fn leading_lane(tape: &TermHistory, measure: AxisUnit, place: f64) -> Option
 /// Returns the lines of the tooltip at `x`. `nth_action` describes the recording's n-th action.
 #[must_use]
 pub fn tooltip_lines<T: Display>(
-    tape: &TermHistory,
+    history: &TermHistory,
     window: &VisibleRange,
     lane: Option<usize>,
     x: f64,
@@ -108,17 +108,17 @@ pub fn tooltip_lines<T: Display>(
     let place = window.place(x);
     let mut lines = vec![place_text(window.measure, place)];
 
-    let servers = tape.lanes().len() as u8;
+    let servers = history.lanes().len() as u8;
     if let Some((lane, id)) =
-        lane.and_then(|lane| Some((tape.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
+        lane.and_then(|lane| Some((history.lanes().get(lane)?, ServerId::first(servers).nth(lane)?)))
     {
         let now = at(lane, window.measure, place);
-        let standing =
-            now.map(|now| say!("tape-server", server = id, standing = status_text(tape, now.what)));
-        lines.push(standing.unwrap_or_else(|| say!("tape-server-to-come", server = id)).into());
-        let cut = at(tape.cuts(), window.measure, place).map(|cuts| cut_off(&cuts.what, servers, id));
+        let lane_state =
+            now.map(|now| say!("tape-server", server = id, standing = status_text(history, now.what)));
+        lines.push(lane_state.unwrap_or_else(|| say!("tape-server-to-come", server = id)).into());
+        let cut = at(history.cuts(), window.measure, place).map(|cuts| cut_off(&cuts.what, servers, id));
         lines.extend(cut.filter(|cut| !cut.is_empty()).map(|cut| say!("tape-cut-off", servers = cut).into()));
-        let known = at(tape.configurations(), window.measure, place).map(|known| known.what.configuration);
+        let known = at(history.configurations(), window.measure, place).map(|known| known.what.configuration);
         lines.extend(known.and_then(|known| match () {
             () if known.all_voters().contains(id) => None,
             () if known.learners.contains(id) => Some(say!("stage-place", place = "learner").into()),
@@ -136,14 +136,14 @@ pub fn tooltip_lines<T: Display>(
         MarkClass::Unserved,
         MarkClass::Commit,
     ] {
-        lines.extend(describe_nearest_mark(tape, window, class, x, &nth_action));
+        lines.extend(describe_nearest_mark(history, window, class, x, &nth_action));
     }
     lines
 }
 
 /// Describes the nearest mark of a class under the pointer, and says how many more there are.
 fn describe_nearest_mark<T: Display>(
-    tape: &TermHistory,
+    history: &TermHistory,
     window: &VisibleRange,
     class: MarkClass,
     x: f64,
@@ -151,7 +151,7 @@ fn describe_nearest_mark<T: Display>(
 ) -> Option<String> {
     /// How many pixels to each side of the pointer count as a hit.
     const AIM: f64 = 5.0;
-    let marks = tape.marks(class);
+    let marks = history.marks(class);
     let place = |mark: &HistoryMark| window.x(window.measure.of(mark));
     let first = marks.count_while(|mark| place(mark) < x - AIM);
     let after = marks.count_while(|mark| place(mark) <= x + AIM);

@@ -157,15 +157,15 @@ impl<'a> TermHistoryPainter<'a> {
     fn lane(&self, lane: usize, stretches: &[StateSegment<ServerLaneState>]) {
         let mut crossed = f64::NEG_INFINITY;
         for stretch in stretches {
-            let standing = stretch.point.what;
-            match standing.life {
+            let lane_state = stretch.point.what;
+            match lane_state.life {
                 ProcessStatus::Up => self.running(lane, stretch, 1.0),
                 ProcessStatus::Paused => self.paused(lane, stretch),
                 ProcessStatus::Down | ProcessStatus::Retired => {
                     self.stopped(lane, stretch);
                     if stretch.begins && stretch.x - crossed >= CROSS {
                         crossed = stretch.x;
-                        self.cross(lane, stretch.x, standing.life == ProcessStatus::Retired);
+                        self.cross(lane, stretch.x, lane_state.life == ProcessStatus::Retired);
                     }
                 }
             }

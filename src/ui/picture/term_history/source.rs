@@ -13,7 +13,7 @@ use std::sync::Arc;
 pub fn with_view<T>(run_store: &RunStore, measure: AxisUnit, look: impl FnOnce(&TermHistoryView) -> T) -> T {
     run_store.with_timeline(|timeline| {
         look(&TermHistoryView {
-            tape: timeline.term_history(),
+            history: timeline.term_history(),
             position: position(timeline, run_store, measure),
             view_us: run_store.view_us(),
             events: timeline.run().world().events(),

@@ -28,7 +28,7 @@ pub struct PlayheadPosition {
 /// The term history at the current moment.
 pub struct TermHistoryView<'a> {
     /// The roles, terms and marks of the whole run.
-    pub tape: &'a TermHistory,
+    pub history: &'a TermHistory,
     pub position: PlayheadPosition,
     /// The current moment, in virtual microseconds.
     pub view_us: f64,

@@ -171,7 +171,7 @@ impl TermHistoryViewport {
 
         source::with_view(run_store, self.window.measure, |view| {
             let run = view.position;
-            let frame = self.frame(view.tape.lanes().len());
+            let frame = self.frame(view.history.lanes().len());
             self.window.width = frame.plot_width();
 
             // Scroll to the playhead after the user seeks, but not after they merely scroll away from it.
@@ -227,7 +227,7 @@ impl TermHistoryViewport {
             window: self.window,
             frame,
             places: RunMarkers { known, end: pixel(run.places.end), ..run.places },
-            changes: if in_sight { view.tape.changes() } else { 0 },
+            changes: if in_sight { view.history.changes() } else { 0 },
             near: self.near.stamp(),
             generation: view.generation,
             theme: theme.clone(),
@@ -245,7 +245,7 @@ impl TermHistoryViewport {
         let Some((_, _, colours)) = &self.colours else { return };
 
         resize_canvas(elements, frame, self.painted.as_ref().map(|painted| painted.frame));
-        let picture = TermHistoryPicture::of(view.tape, &self.window, run.places.known);
+        let picture = TermHistoryPicture::of(view.history, &self.window, run.places.known);
         let painter = TermHistoryPainter::new(&elements.context, colours, frame, &self.unknown);
         painter.paint(&picture, self.near.dots(&self.window), &self.window, &run.places);
         self.painted = Some(painted);
@@ -287,7 +287,7 @@ impl TermHistoryViewport {
         }
 
         self.aria_age_ms = 0.0;
-        let text = descriptions::moment_text(view.tape, view.view_us, view.events);
+        let text = descriptions::moment_text(view.history, view.view_us, view.events);
         if text == self.aria_text {
             return;
         }
@@ -485,10 +485,10 @@ impl TermHistoryViewport {
             }
 
             let lane = match frame.folded {
-                true => descriptions::leading_lane(view.tape, self.window.measure, place),
+                true => descriptions::leading_lane(view.history, self.window.measure, place),
                 false => frame.lane_at(pointer.y),
             };
-            let mut lines = descriptions::tooltip_lines(view.tape, &self.window, lane, x, nth_action);
+            let mut lines = descriptions::tooltip_lines(view.history, &self.window, lane, x, nth_action);
             if let Some(event) = self.near.event_at(&self.window, frame, x, pointer.y) {
                 lines.push(source::event_text(run_store, event));
             }

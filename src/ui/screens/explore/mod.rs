@@ -61,7 +61,7 @@ pub fn ExploreScreen() -> Html {
     let tools = page.tools;
     let tab = page.tab;
     let diagram = page.diagram_open;
-    let story = move |_: MouseEvent| page.dispatch(PageStateChange::Tab(SidebarTab::Events));
+    let show_events = move |_: MouseEvent| page.dispatch(PageStateChange::Tab(SidebarTab::Events));
     html! {
         // The picture always stays visible. Explanations go beside it, or in the caption below.
         <main class={classes!("layout", tools.then_some("workbench"))} id="main">
@@ -71,7 +71,7 @@ pub fn ExploreScreen() -> Html {
                     if diagram { <DiagramPanel /> }
                 </div>
                 <CaptionPanel>
-                    if !tools { <button type="button" class="text-button" data-do="show-story" onclick={story}>{ say!("page-story").into_html() }</button> }
+                    if !tools { <button type="button" class="text-button" data-do="show-story" onclick={show_events}>{ say!("page-story").into_html() }</button> }
                 </CaptionPanel>
                 <ClusterControls />
                 if !tools {

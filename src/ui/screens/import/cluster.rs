@@ -23,18 +23,18 @@ fn server_view(
 ) -> ServerView {
     let unknown = ServerView { name: Some(name.to_owned().into()), ..ServerView::unknown(id, geometry) };
     let Some(row) = rows[id.slot()] else { return unknown };
-    let standing = &row.standing;
+    let state = &row.standing;
     // Count only the votes that are known to be for this server in its current term.
     let vote = |voter: ServerId| {
         let theirs = &rows[voter.slot()]?.standing;
-        (theirs.term == standing.term && theirs.vote == Some(standing.server))
+        (theirs.term == state.term && theirs.vote == Some(state.server))
             .then_some((voter, VoteStatus::Granted))
     };
-    let leads = standing.leader == Some(standing.server);
+    let leads = state.leader == Some(state.server);
     ServerView {
-        role: if leads { Some(RoleName::Leader) } else { standing.role.map(RoleName::from) },
-        term: row.place(ServerStateField::Term).map(|_| Term(standing.term)),
-        log: standing.commit.zip(standing.last).map(|(commit, last)| (Index(commit), Index(last))),
+        role: if leads { Some(RoleName::Leader) } else { state.role.map(RoleName::from) },
+        term: row.place(ServerStateField::Term).map(|_| Term(state.term)),
+        log: state.commit.zip(state.last).map(|(commit, last)| (Index(commit), Index(last))),
         votes: if leads { Vec::new() } else { ServerId::first(geometry.servers).filter_map(vote).collect() },
         ..unknown
     }

@@ -33,8 +33,9 @@ fn step_of(view: &ClusterLogView, point: &ImportedDiagramEvent) -> Option<usize>
 }
 
 fn sentence<'a>(view: &'a ClusterLogView, point: &'a ImportedDiagramEvent) -> &'a str {
-    let told = || view.steps.iter().find(|step| step.fact == point.fact).map(|step| step.sentence.as_str());
-    point.sentence.as_deref().or_else(told).unwrap_or_default()
+    let step_sentence =
+        || view.steps.iter().find(|step| step.fact == point.fact).map(|step| step.sentence.as_str());
+    point.sentence.as_deref().or_else(step_sentence).unwrap_or_default()
 }
 
 fn middle(lane: usize) -> f64 {

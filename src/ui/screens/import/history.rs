@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub struct HistoryCheckPanelProps {
     /// The file's name.
     pub name: String,
-    pub news: Option<JobUpdate>,
+    pub job_update: Option<JobUpdate>,
     /// Repeats the check with this initial value for every key.
     pub restart: Callback<Option<String>>,
     pub close: Callback<()>,
@@ -27,14 +27,14 @@ pub fn HistoryCheckPanel(props: &HistoryCheckPanelProps) -> Html {
         submitted(&event).map(|value| value.trim().to_owned()).filter(|value| !value.is_empty())
     });
     let cancel = props.close.reform(|_: MouseEvent| ());
-    let shown = match &props.news {
+    let shown = match &props.job_update {
         Some(JobUpdate::Judged(judged)) => {
             html! { <HistoryVerdictPanel judged={(**judged).clone()} name={props.name.clone()} /> }
         }
         Some(JobUpdate::Failed(why)) => html! { <p class="trouble" role="alert">{ why }</p> },
-        news => {
+        update => {
             let HistoryCheckProgress { judged, keys, steps } =
-                if let Some(JobUpdate::Judging(at)) = news { *at } else { HistoryCheckProgress::default() };
+                if let Some(JobUpdate::Judging(at)) = update { *at } else { HistoryCheckProgress::default() };
             html! {
                 <div class="judging">
                     <p role="status">{ (if keys == 0 { say!("history-reading") } else { say!("history-judging", judged, keys, steps) }).into_html() }</p>

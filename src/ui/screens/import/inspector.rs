@@ -15,17 +15,17 @@ fn next_of(view: &ClusterLogView, server: usize, now: usize) -> Option<usize> {
     (now + 1..view.steps.len()).find(own).or_else(|| (0..now).find(own))
 }
 
-fn value(view: &ClusterLogView, standing: &ImportedServerState, field: ServerStateField) -> Option<String> {
+fn value(view: &ClusterLogView, state: &ImportedServerState, field: ServerStateField) -> Option<String> {
     let name = |server: ServerIndex| view.servers.get(server as usize).cloned();
     match field {
-        ServerStateField::Term => Some(standing.term.to_string()),
+        ServerStateField::Term => Some(state.term.to_string()),
         ServerStateField::Role => {
-            standing.role.map(|role| say!("foreign-page-role", role = format!("{role:?}")).into())
+            state.role.map(|role| say!("foreign-page-role", role = format!("{role:?}")).into())
         }
-        ServerStateField::Leader => standing.leader.and_then(name),
-        ServerStateField::Vote => standing.vote.and_then(name),
-        ServerStateField::Last => standing.last.map(|index| index.to_string()),
-        ServerStateField::Commit => standing.commit.map(|index| index.to_string()),
+        ServerStateField::Leader => state.leader.and_then(name),
+        ServerStateField::Vote => state.vote.and_then(name),
+        ServerStateField::Last => state.last.map(|index| index.to_string()),
+        ServerStateField::Commit => state.commit.map(|index| index.to_string()),
     }
 }
 

@@ -69,12 +69,12 @@ fn first_known_index(row: &view::ImportedServerView) -> u64 {
 
 /// Draws a server's term, a crown if it leads, and its log's length if the entries are unknown.
 fn draw_server_summary(row: &view::ImportedServerView) -> Html {
-    let standing = &row.standing;
+    let state = &row.standing;
     html! {
         <>
-            <g class={term_class(Term(standing.term))}><circle class="foreign-term" cx="78" cy="21" r="5" /></g>
-            if standing.leader == Some(standing.server) { <text x="96" y="26">{ "♛" }</text> }
-            if let Some(last) = standing.last.filter(|_| row.entries.is_empty()) {
+            <g class={term_class(Term(state.term))}><circle class="foreign-term" cx="78" cy="21" r="5" /></g>
+            if state.leader == Some(state.server) { <text x="96" y="26">{ "♛" }</text> }
+            if let Some(last) = state.last.filter(|_| row.entries.is_empty()) {
                 <text class="log-empty" x={(LEFT + 6.0).to_string()} y="26">{ say!("foreign-page-ends", last).into_html() }</text>
             }
         </>

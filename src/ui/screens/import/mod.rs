@@ -48,7 +48,7 @@ fn use_import(page: &PageHandle) -> StoreRef<ImportStore<File>> {
     use_effect_with(job_number, move |_| {
         let job = receiver.read().job.clone();
         let files = receiver.read().files.clone();
-        let report = move |news| receiver.update(|store| store.receive(job_number, news));
+        let report = move |update| receiver.update(|store| store.receive(job_number, update));
         let worker = job.and_then(|job| WorkerHandle::start(&job, &files, Box::new(report)));
         move || {
             drop(worker);
@@ -70,10 +70,10 @@ pub fn ImportDialog() -> Html {
 
     let store = store.read();
     let is_history = matches!(store.job, Some(WorkerJob::Judge(..)));
-    let status = store.news.as_ref().map(draw_status);
+    let status = store.job_update.as_ref().map(draw_status);
     let content = if is_history {
         let name = store.files.first().map(File::name).unwrap_or_default();
-        html! { <HistoryCheckPanel key={name.clone()} name={name.clone()} news={store.news.clone()} {restart} close={on_close.clone()} /> }
+        html! { <HistoryCheckPanel key={name.clone()} name={name.clone()} job_update={store.job_update.clone()} {restart} close={on_close.clone()} /> }
     } else if let Some(views) = &store.views {
         html! { <ClusterLogViewer views={Rc::clone(views)} seek={restart.reform(Some)} {status} /> }
     } else {
@@ -87,8 +87,8 @@ pub fn ImportDialog() -> Html {
     html! { <Dialog title={title.to_string()} {on_close}>{ content }</Dialog> }
 }
 
-fn draw_status(news: &JobUpdate) -> Html {
-    match news {
+fn draw_status(update: &JobUpdate) -> Html {
+    match update {
         JobUpdate::Reading { percent } => html! {
             <p class="foreign-reading" role="status">
                 { say!("foreign-page-reading") }

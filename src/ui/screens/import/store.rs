@@ -14,14 +14,14 @@ pub struct ImportStore<F> {
     /// Counts jobs. The screen starts a worker for each number.
     pub job_number: u32,
     /// The job's latest progress, error or verdict.
-    pub news: Option<JobUpdate>,
+    pub job_update: Option<JobUpdate>,
     /// The imported clusters. They stay on the screen while the files are read again to search for a goal.
     pub views: Option<Rc<Vec<ClusterLogView>>>,
 }
 
 impl<F: 'static> ScreenStore for ImportStore<F> {
     fn load(_: KeyValueStorage) -> Self {
-        ImportStore { job: None, files: Vec::new(), job_number: 0, news: None, views: None }
+        ImportStore { job: None, files: Vec::new(), job_number: 0, job_update: None, views: None }
     }
 }
 
@@ -40,17 +40,17 @@ impl<F> ImportStore<F> {
             *old = parameter;
         }
         self.job_number += 1;
-        self.news = self.job.is_some().then_some(JobUpdate::Reading { percent: 0 });
+        self.job_update = self.job.is_some().then_some(JobUpdate::Reading { percent: 0 });
     }
 
-    pub fn receive(&mut self, job_number: u32, news: JobUpdate) {
-        match news {
+    pub fn receive(&mut self, job_number: u32, update: JobUpdate) {
+        match update {
             _ if job_number != self.job_number => {}
             JobUpdate::Opened(views) => {
                 self.views = Some(Rc::new(views));
-                self.news = None;
+                self.job_update = None;
             }
-            news => self.news = Some(news),
+            update => self.job_update = Some(update),
         }
     }
 }
@@ -71,6 +71,6 @@ mod tests {
 
         store.open(Some(WorkerJob::Open(None)), vec!["b.db"]);
         store.receive(2, JobUpdate::Opened(Vec::new()));
-        assert_eq!((store.views, store.news), (None, Some(JobUpdate::Reading { percent: 0 })));
+        assert_eq!((store.views, store.job_update), (None, Some(JobUpdate::Reading { percent: 0 })));
     }
 }

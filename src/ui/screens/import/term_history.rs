@@ -57,16 +57,16 @@ fn role_intervals(view: &ClusterLogView) -> Vec<Vec<RoleInterval>> {
     let mut all: Vec<Vec<RoleInterval>> = vec![Vec::new(); view.servers.len()];
     for (from, step) in view.steps.iter().enumerate() {
         for row in &step.changed {
-            let standing = &row.standing;
-            let class = match standing.role {
+            let state = &row.standing;
+            let class = match state.role {
                 _ if row.down => "gone",
                 _ if row.group.is_some() => "apart",
-                _ if standing.leader == Some(standing.server) => "leads",
+                _ if state.leader == Some(state.server) => "leads",
                 Some(ImportedRole::Candidate | ImportedRole::PreCandidate) => "stands",
                 _ => "follows",
             };
-            let lane = &mut all[standing.server as usize];
-            let stretch = RoleInterval { from, term: standing.term, class, group: row.group };
+            let lane = &mut all[state.server as usize];
+            let stretch = RoleInterval { from, term: state.term, class, group: row.group };
             if lane.last().is_none_or(|last| RoleInterval { from, ..*last } != stretch) {
                 lane.push(stretch);
             }
@@ -85,7 +85,8 @@ pub fn ImportedTermHistory(props: &ImportPanelProps) -> Html {
     let x = |step: usize| LEFT + step as f64 * one;
     let height = LANE * lanes.len() as f64;
     let onclick = props.choose.reform(move |event: MouseEvent| {
-        let left = dom::closest(&event, "svg").map_or(0.0, |tape| tape.get_bounding_client_rect().left());
+        let left =
+            dom::closest(&event, "svg").map_or(0.0, |element| element.get_bounding_client_rect().left());
         let at = (f64::from(event.client_x()) - left - LEFT) / one;
         (at.max(0.0) as usize).min(count - 1)
     });

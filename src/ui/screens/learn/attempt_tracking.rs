@@ -116,7 +116,7 @@ pub fn follow(page: &PageHandle) {
 fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves, .. }: &AttemptTracker) {
     let run_store = &page.run_store();
     let (before, watch, kept) = (&open.visit.status, attempt.watch(), &open.step_presentation().kept);
-    let counts = !open.visit.shows_solution && !before.foul;
+    let counts = !open.visit.shows_solution && !before.is_disqualified;
     let solution = attempt.solution().filter(|_| counts);
     let is_new = |goal: &usize| match kept[*goal] {
         true => counts && watch.reached()[*goal] && !open.is_reached(*goal),
@@ -131,11 +131,11 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
     let is_foul = |run: &Recording| {
         open.task().is_some_and(|it| it.disqualification(run).is_some() || it.succeeds_with_rules_on(run))
     };
-    let foul = before.foul || run.as_ref().is_some_and(is_foul);
+    let is_disqualified = before.is_disqualified || run.as_ref().is_some_and(is_foul);
     let status = AttemptStatus {
         holds: watch.holds()[..kept.len()].to_vec(),
-        is_met: solution.is_some() && !foul,
-        foul,
+        is_met: solution.is_some() && !is_disqualified,
+        is_disqualified,
         stuck: source::stuck(run_store, attempt, open).filter(|_| counts),
         is_begun: source::events(run_store) > attempt.first_event(),
         can_undo: moves.len() > 1,
@@ -148,7 +148,7 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
 
     store::update_lesson(page, |open| {
         open.visit.status = status;
-        if let Some(run) = run.clone().filter(|_| !foul) {
+        if let Some(run) = run.clone().filter(|_| !is_disqualified) {
             let from = attempt.first_event();
             store(
                 run_store,
@@ -159,7 +159,7 @@ fn update(page: &PageHandle, open: &OpenLesson, AttemptTracker { attempt, moves,
         offer_tools(run_store, open);
     });
 
-    if let Some(run) = run.filter(|_| !foul && open.presentation.is_format_2) {
+    if let Some(run) = run.filter(|_| !is_disqualified && open.presentation.is_format_2) {
         run_store.pause();
         // One frame may have gone past the moment of success.
         if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {

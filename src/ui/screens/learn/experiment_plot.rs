@@ -50,8 +50,8 @@ pub fn LessonPlot() -> Html {
             <div class="lesson-plot" hidden={visit.watched.is_some()}>
                 if let Some(results) = results {
                     <PlotPanel {results} {on_slide} {on_open} />
-                } else if let Some(Err(flaw)) = &*experiment {
-                    <p class="trouble" role="alert">{ say!("learn-unreadable", why = flaw.to_string()).into_html() }</p>
+                } else if let Some(Err(error)) = &*experiment {
+                    <p class="trouble" role="alert">{ say!("learn-unreadable", why = error.to_string()).into_html() }</p>
                 } else if let Some(Ok(experiment)) = &*experiment {
                     { draw_waiting(&ExperimentResults::new((**experiment).clone())) }
                 }

@@ -26,7 +26,9 @@ pub fn draw_status(page: &PageHandle, open: &OpenLesson) -> Html {
     };
 
     let trouble = match status.stuck {
-        _ if status.foul => Some(say!("learn-foul", experiment = open.experiment.is_some()).into_html()),
+        _ if status.is_disqualified => {
+            Some(say!("learn-foul", experiment = open.experiment.is_some()).into_html())
+        }
         _ if open.visit.shows_solution => Some(say!("learn-shown").into_html()),
         Some(stuck) if !solved => Some(draw_stuck_reply(open, stuck)),
         _ => None,

@@ -38,8 +38,8 @@ struct LessonCheckProps {
 #[component]
 fn LessonCheck(props: &LessonCheckProps) -> Html {
     let page = use_page();
-    let news = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
-    match &*news {
+    let update = use_job(WorkerJob::Lesson(props.text.clone()), Vec::new());
+    match &*update {
         JobUpdate::Lesson(errors) if !errors.is_empty() => draw_errors(&page, &props.file, errors, true),
         _ => Html::default(),
     }

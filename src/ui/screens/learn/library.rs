@@ -83,7 +83,9 @@ pub fn lessons(page: &PageHandle) -> Vec<CustomLesson> {
 /// Stores a lesson and returns its name, or reports its errors.
 pub fn add(page: &PageHandle, file: &str, text: &str) -> Option<String> {
     let title = parse(text)
-        .map_err(|flaws| refuse(page, file, flaws.iter().map(|flaw| (flaw.line, flaw.sentence())).collect()))
+        .map_err(|errors| {
+            refuse(page, file, errors.iter().map(|error| (error.line, error.sentence())).collect())
+        })
         .ok()?
         .title;
     let lesson = CustomLesson { name: name_of(text), title, text: text.into() };

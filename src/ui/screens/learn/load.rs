@@ -108,10 +108,10 @@ pub async fn text(page: &PageHandle, name: &str) -> Result<String, String> {
 }
 
 async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
-    let first = |flaws: Vec<LessonError>| flaws.first().map(LessonError::to_string).unwrap_or_default();
+    let first = |errors: Vec<LessonError>| errors.first().map(LessonError::to_string).unwrap_or_default();
     let text = text(page, name).await?;
     let (lesson, presentation) =
-        parse_presented(&text).map_err(|flaws| say!("learn-unreadable", why = first(flaws)))?;
+        parse_presented(&text).map_err(|errors| say!("learn-unreadable", why = first(errors)))?;
 
     if name.starts_with(OWN) {
         // Release 53864b0 stored progress without a version. It is still valid, since the name is a digest of

@@ -137,7 +137,7 @@ pub struct AttemptStatus {
     /// Whether all `goal:` conditions have held at once. `kept:` conditions are not considered.
     pub is_met: bool,
     /// Whether the goals were reached with a forbidden rule or tool, or without exploiting the missing rule.
-    pub foul: bool,
+    pub is_disqualified: bool,
     pub stuck: Option<StuckReason>,
     /// Whether any event has happened since the attempt began.
     pub is_begun: bool,

@@ -102,11 +102,15 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
 
     let check = clone!([order, sorting, page], move || {
         let (verdict, _) = sorting.judge(&order.lines);
-        let said = sorting.said(&verdict, &order.lines);
+        let message = sorting.said(&verdict, &order.lines);
         if order.checks == 0 {
             store::count_answer(&page, verdict == OrderVerdict::Right);
         }
-        order.set(EventOrder { judged: Some((verdict, said)), checks: order.checks + 1, ..(*order).clone() });
+        order.set(EventOrder {
+            judged: Some((verdict, message)),
+            checks: order.checks + 1,
+            ..(*order).clone()
+        });
     });
     let help = clone!([order, odd = sorting.odd], move || {
         order.set(order.change(|order| {
@@ -116,13 +120,13 @@ pub fn EventSorter(EventSorterProps { sorting }: &EventSorterProps) -> Html {
         }));
     });
 
-    let verdict = |(verdict, said): &(OrderVerdict, LocalizedText)| {
+    let verdict = |(verdict, message): &(OrderVerdict, LocalizedText)| {
         let right = *verdict == OrderVerdict::Right;
         let watch =
             clone!([page, sorting, order], move || playback::show_order(&page, &sorting, &order.lines));
         html! {
             <div data-right={right.to_string()}>
-                <p class={if right { "is-right" } else { "is-wrong" }}>{ said.clone().into_html() }</p>
+                <p class={if right { "is-right" } else { "is-wrong" }}>{ message.clone().into_html() }</p>
                 { button("sort-watch", say!("sort-watch"), "small", watch) }
             </div>
         }

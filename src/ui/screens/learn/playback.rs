@@ -28,7 +28,7 @@ pub fn answer(page: &PageHandle, chosen: Option<usize>) {
     let Some(question) = open.pending_question() else { return };
     let PredictionOutcome { right, clip, handover } = match source::outcome(run_store, &open) {
         Ok(outcome) => outcome,
-        Err(flaw) => return report_lesson_error(run_store, &flaw),
+        Err(error) => return report_lesson_error(run_store, &error),
     };
     let Some(right) = right else {
         return run_store.notify(NoticeKind::Error, say!("learn-undecided"));
@@ -68,8 +68,8 @@ pub fn show_evidence(page: &PageHandle) {
 }
 
 /// Says that a command of the lesson has failed.
-pub fn report_lesson_error(run_store: &RunStore, flaw: &LessonError) {
-    run_store.notify(NoticeKind::Error, say!("learn-unreadable", why = flaw.to_string()));
+pub fn report_lesson_error(run_store: &RunStore, error: &LessonError) {
+    run_store.notify(NoticeKind::Error, say!("learn-unreadable", why = error.to_string()));
 }
 
 /// Plays the run for the learner's order of events.
@@ -117,7 +117,7 @@ fn show(run_store: &RunStore, clip: Result<RunClip, LessonError>, title: &Locali
             play(run_store, run_store.present_from(recording, title.to_string(), from));
             run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
-        Err(flaw) => report_lesson_error(run_store, &flaw),
+        Err(error) => report_lesson_error(run_store, &error),
     }
 }
 

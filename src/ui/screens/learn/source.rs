@@ -270,11 +270,11 @@ fn print_and_play(step: &LessonStep, run: &mut Run, right: &dyn Fn(&Run) -> Opti
     }
 
     let server = |server: &Server| {
-        let (brief, log) = (server.summary(), server.node.log());
-        let role = say!("stage-role", role = if server.up { role_key(brief.role) } else { "crashed" });
+        let (summary, log) = (server.summary(), server.node.log());
+        let role = say!("stage-role", role = if server.up { role_key(summary.role) } else { "crashed" });
         let terms =
             (1..=log.last_index().0).map(|index| log.term_at(Index(index)).map(|term| term.to_string()));
-        let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = brief.term));
+        let words = format!("{} · {role} · {}", server.node.id(), say!("stage-term", term = summary.term));
         (words, terms.map(Option::unwrap_or_default).collect())
     };
     let servers = run.world().servers().iter().map(server).collect();

@@ -167,7 +167,7 @@ pub fn restart(page: &PageHandle) {
                 playback::play_step(&page.run_store(), &open);
             }
         }
-        Err(flaw) => playback::report_lesson_error(&page.run_store(), &flaw),
+        Err(error) => playback::report_lesson_error(&page.run_store(), &error),
     }
 }
 

@@ -91,7 +91,7 @@ fn LessonShare(props: &LessonShareProps) -> Html {
     let is_for_students = use_state(|| false);
     let text =
         use_memo((props.text.clone(), *is_for_students), |(text, is_for_students)| match is_for_students {
-            true => without_solutions(text).map_err(|flaws| flaws[0].to_string()),
+            true => without_solutions(text).map_err(|errors| errors[0].to_string()),
             false => Ok(text.clone()),
         });
     let onchange = move |_: Event| is_for_students.set(!*is_for_students);

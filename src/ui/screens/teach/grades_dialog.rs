@@ -122,8 +122,8 @@ struct LessonGradesProps {
 #[component]
 fn LessonGrades(props: &LessonGradesProps) -> Html {
     let page = use_page();
-    let news = use_job(props.job.clone(), props.files.clone());
-    let (status, details) = match &*news {
+    let update = use_job(props.job.clone(), props.files.clone());
+    let (status, details) = match &*update {
         JobUpdate::Graded(sheet) => (
             element("p", &sheet.remarks[0]),
             join(vec![draw_addresses(&page, &props.job, sheet), draw_results(sheet)]),

@@ -381,8 +381,8 @@ fn draw_reply(page: &PageHandle, now: &LessonRecorderState) -> Html {
 
 /// Draws the checkbox that makes the lesson a fewest-moves challenge, and the search for a shorter solution.
 fn draw_challenge(page: &PageHandle, draft: &LessonDraft, searched: Option<&work::JobStatus>) -> Html {
-    let gestures = draft.solution_moves().unwrap_or_default();
-    if gestures == 0 {
+    let moves = draft.solution_moves().unwrap_or_default();
+    if moves == 0 {
         return Html::default();
     }
 
@@ -404,7 +404,7 @@ fn draw_challenge(page: &PageHandle, draft: &LessonDraft, searched: Option<&work
 
     html! {
         <p class="challenge">
-            <label class="check"><input type="checkbox" name="challenge" checked={draft.challenge} {onchange} />{ say!("studio-challenge", gestures) }</label>{ " " }{ found }
+            <label class="check"><input type="checkbox" name="challenge" checked={draft.challenge} {onchange} />{ say!("studio-challenge", gestures = moves) }</label>{ " " }{ found }
         </p>
     }
 }

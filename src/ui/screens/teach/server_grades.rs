@@ -117,7 +117,7 @@ fn build_sheet(scores: &[ServerScore], found: &[ServerSubmission]) -> GradeSheet
 /// Finds the servers in the files, and shows their grades with a button that starts and stops the tests.
 #[component]
 pub fn ServerGrades(props: &ServerGradesProps) -> Html {
-    let news = use_job(WorkerJob::Servers, props.files.clone());
+    let update = use_job(WorkerJob::Servers, props.files.clone());
     let scores = use_state(Vec::new);
     let running = use_state(|| None::<Rc<ActiveSandbox>>);
     let clear = scores.setter();
@@ -127,7 +127,7 @@ pub fn ServerGrades(props: &ServerGradesProps) -> Html {
         clear.set(Vec::new());
     });
 
-    let found = match &*news {
+    let found = match &*update {
         JobUpdate::Servers(found) => found.clone(),
         JobUpdate::Failed(why) => return around("p", "trouble", why.clone().into()),
         _ => return element("p", &say!("grade-working").to_string()),

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn GuestServersBadge() -> Html {
     let run_store = use_run_store();
     let view = use_view(super::source::guests);
-    let (seats, is_live) = *view;
+    let (guest_ids, is_live) = *view;
     let onclick = move |_: MouseEvent| {
         new_run::start_run(
             &run_store,
@@ -24,7 +24,7 @@ pub fn GuestServersBadge() -> Html {
     };
     html! {
         <button type="button" class="button" data-do="our-servers" title={say!("watch-leave").to_string()} {onclick}>
-            { say!("watch-seats", seats, is_live).into_html() }
+            { say!("watch-seats", seats = guest_ids, is_live).into_html() }
         </button>
     }
 }

@@ -85,8 +85,8 @@ impl RunStore {
     /// Warns once if the run replays differently from its stored digests. A saved run from an earlier version
     /// stays protected unless it replays identically.
     pub(super) fn check_replay_status(&self) {
-        let standing = self.with_timeline(|timeline| timeline.branch().replay_status());
-        match standing {
+        let status = self.with_timeline(|timeline| timeline.branch().replay_status());
+        match status {
             ReplayStatus::Own => self.0.autosave.end_protection(),
             ReplayStatus::GoneOn => self.0.autosave.copy_if_protected(),
             _ => {}
@@ -95,10 +95,9 @@ impl RunStore {
         if self.0.divergence_notice.get().is_some() {
             return;
         }
-        if let Some(difference) = explain::describe_replay_status(
-            standing,
-            self.with_timeline(|it| it.branch().recorded_semantics()),
-        ) {
+        if let Some(difference) =
+            explain::describe_replay_status(status, self.with_timeline(|it| it.branch().recorded_semantics()))
+        {
             let id = if self.0.autosave.is_protected() {
                 self.add_notice(NoticeKind::Error, say!("run-differs-protected", difference).into())
             } else {

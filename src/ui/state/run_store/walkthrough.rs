@@ -420,8 +420,8 @@ impl RunStore {
                 let what = sentence(event, TraceContext::of(&run)).to_string();
                 let why = describe_guard(guard);
                 let rule = guard.rule.title();
-                let told = what.contains(&reason(guard).to_string());
-                let text = if told { what } else { say!("run-rule-decides", what, rule, why).into() };
+                let has_reason = what.contains(&reason(guard).to_string());
+                let text = if has_reason { what } else { say!("run-rule-decides", what, rule, why).into() };
                 break Some((run.world().events(), event.server, text));
             }
         };

@@ -53,13 +53,13 @@ fn a_history_that_cannot_be_read_says_why() {
 }
 
 fn import_log(text: &str) -> ClusterLog {
-    let mut intake = StreamReader::new("file");
-    intake.take(text.as_bytes()).unwrap();
-    merge_files(vec![intake.finish().unwrap()]).remove(0)
+    let mut reader = StreamReader::new("file");
+    reader.take(text.as_bytes()).unwrap();
+    merge_files(vec![reader.finish().unwrap()]).remove(0)
 }
 
-fn verdicts(account: &ClusterLog) -> String {
-    lines(judge(account).iter().map(|judgement| &judgement.sentence))
+fn verdicts(cluster_log: &ClusterLog) -> String {
+    lines(judge(cluster_log).iter().map(|judgement| &judgement.sentence))
 }
 
 #[test]
@@ -108,10 +108,10 @@ fn different_committed_entries_may_have_the_same_term() {
 
 #[test]
 fn a_record_that_never_ends_is_refused() {
-    let mut intake = StreamReader::new("file");
-    intake.take(b"<!doctype html><title>Porcupine</title>").unwrap();
+    let mut reader = StreamReader::new("file");
+    reader.take(b"<!doctype html><title>Porcupine</title>").unwrap();
     let mebibyte = vec![b' '; 1 << 20];
-    let taken = (0..256).try_for_each(|_| intake.take(&mebibyte));
+    let taken = (0..256).try_for_each(|_| reader.take(&mebibyte));
     check([(error(taken), "A single record is larger than 256 MB.")]);
 }
 

@@ -33,8 +33,8 @@ fn the_errors_of_a_lesson_are_named() {
         ("ask: B?\n- C :: leaders = 0\n- D :: leaders < 2\nbecause: E.", "is right: lines 12 and 13."),
         (&"A".repeat(TEXT_MAX), "the maximum is 100,000. Split it"),
     ];
-    let flaws = |body| parse(&lesson(body)).map_or_else(lines, |lesson| lines(judge(&lesson)));
-    check(cases.map(|(body, fragment)| (flaws(body), fragment)));
+    let errors = |body| parse(&lesson(body)).map_or_else(lines, |lesson| lines(judge(&lesson)));
+    check(cases.map(|(body, fragment)| (errors(body), fragment)));
 }
 
 #[test]

@@ -32,8 +32,8 @@ fn open(start: &str) -> Run {
 fn play(run: &mut Run, commands: &str) -> String {
     let from = run.world().events();
     let commands: Vec<String> = commands.split(';').map(String::from).collect();
-    if let Err(flaw) = LessonScript::read(&commands).and_then(|script| script.perform(run)) {
-        return flaw.to_string();
+    if let Err(error) = LessonScript::read(&commands).and_then(|script| script.perform(run)) {
+        return error.to_string();
     }
     let new = run.events().iter().filter(|event| event.id.0 >= from);
     lines(new.map(|event| sentence(event, TraceContext::of(run))))
@@ -79,25 +79,25 @@ fn compare(start: &Run, run: &Run) -> String {
 fn play_paragraph(paragraph: &str) -> Vec<(String, &str)> {
     let mut steps = paragraph.lines().filter(|line| !line.starts_with('#'));
     let Some(start) = steps.next().map(open) else { return Vec::new() };
-    let (mut run, mut shell, mut said, mut cases) =
+    let (mut run, mut shell, mut output, mut cases) =
         (start.clone(), ConsoleShell::new(), String::new(), Vec::new());
     for step in steps {
         match step.split_once(' ').unwrap_or((step, "")) {
-            (">", fragment) => cases.push((said.clone(), fragment)),
-            ("$", command) => said = console(shell.execute(command, &mut run)),
+            (">", fragment) => cases.push((output.clone(), fragment)),
+            ("$", command) => output = console(shell.execute(command, &mut run)),
             ("?", words) => match find(&run, words, []).first() {
-                Some(SearchMatch::Question(asked)) => said = answer(&run, *asked),
-                _ => said = format!("no question matches “{words}”"),
+                Some(SearchMatch::Question(asked)) => output = answer(&run, *asked),
+                _ => output = format!("no question matches “{words}”"),
             },
-            (":replies", _) => said = console(shell.poll(&run)),
-            (":last", _) => said = answer(&run, RunQuestion::Event(run.events().back().unwrap().id)),
-            (":actions", _) => said = lines(run.actions().iter().map(|it| phrase(&it.action))),
-            (":goals", _) => said = lines(proposals(&start, &run).iter().map(|it| &it.text)),
-            (":violations", _) => said = violations(&run),
-            (":compare", _) => said = compare(&start, &run),
-            (":export", name) => said = export(&run, name),
+            (":replies", _) => output = console(shell.poll(&run)),
+            (":last", _) => output = answer(&run, RunQuestion::Event(run.events().back().unwrap().id)),
+            (":actions", _) => output = lines(run.actions().iter().map(|it| phrase(&it.action))),
+            (":goals", _) => output = lines(proposals(&start, &run).iter().map(|it| &it.text)),
+            (":violations", _) => output = violations(&run),
+            (":compare", _) => output = compare(&start, &run),
+            (":export", name) => output = export(&run, name),
             (":keep", events) => run.keep_events(events.parse().unwrap()),
-            _ => said = play(&mut run, step),
+            _ => output = play(&mut run, step),
         }
     }
     cases
@@ -172,7 +172,7 @@ fn the_steps_of_a_search_are_described() {
         (SearchStep::Mislead(s(1), s(2), Index(1)), "S1's nextIndex for S2 is set to 1"),
         (SearchStep::Beat(s(1)), "S1 sends heartbeats"),
     ];
-    check(cases.map(|(gesture, fragment)| (gesture.describe().into(), fragment)));
+    check(cases.map(|(step, fragment)| (step.describe().into(), fragment)));
 }
 
 #[test]
@@ -205,25 +205,25 @@ fn an_event_without_details_still_has_a_sentence() {
     play(&mut run, "manual; timeout S1");
     let mut event = Event::clone(run.events().back().unwrap());
     event.change = None;
-    let told = sentence(&event, TraceContext::of(&run)).to_string();
+    let description = sentence(&event, TraceContext::of(&run)).to_string();
     let message = in_flight_between(&run, 1, 2)[0].0;
     run.keep_events(0);
-    check([told, error(arrival(&run, message))].map(|text| (text, "no details are known")));
+    check([description, error(arrival(&run, message))].map(|text| (text, "no details are known")));
 }
 
 #[test]
 fn a_rejection_names_its_conflict_hint() {
     let mut run = state("S1:L3 1133 / S2:F3 1222 / S3:F3 1");
-    let told = play(&mut run, "set backtracking conflictHints; wait 100ms");
+    let text = play(&mut run, "set backtracking conflictHints; wait 100ms");
     check([
-        (told.clone(), "entries of term 2 begin at 2, so S1 lowers nextIndex for S2 (the hint points to 2"),
-        (told, "no entry from 2 on, so S1 lowers nextIndex for S3 (the hint points to 2)"),
+        (text.clone(), "entries of term 2 begin at 2, so S1 lowers nextIndex for S2 (the hint points to 2"),
+        (text, "no entry from 2 on, so S1 lowers nextIndex for S3 (the hint points to 2)"),
     ]);
 }
 
 #[test]
 fn a_candidate_outside_its_configuration_does_not_count_its_own_vote() {
     let mut run = state("S1:L1 1 c1 / S2:F1 1 c1");
-    let told = play(&mut run, "cut S1 S2; remove S1; wait 20ms; crash S1; restart S1; heal; wait 2s");
-    check([(told, "elected by 1 of 1 server: S2")]);
+    let text = play(&mut run, "cut S1 S2; remove S1; wait 20ms; crash S1; restart S1; heal; wait 2s");
+    check([(text, "elected by 1 of 1 server: S2")]);
 }

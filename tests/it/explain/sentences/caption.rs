@@ -17,7 +17,7 @@ use wavetank::timeline::{Run, StartState};
 fn status(run: &Run) -> Option<RunHeadline> {
     match (situation(run.world()), headline(run, EventId(0))) {
         (Some(situation), _) => Some(RunHeadline::of_situation(run, situation)),
-        (_, LatestHeadline::Found(said)) => Some(RunHeadline::of_event(run, &said)),
+        (_, LatestHeadline::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
         _ => None,
     }
 }
@@ -32,9 +32,14 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
 fn key_event_groups(run: &Run) -> Vec<(String, usize)> {
     let scene = TraceContext::of(run);
     let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
-    let told: Vec<_> =
-        events.map(|event| (event, sentence(event, scene))).filter(|(_, said)| is_key_event(said)).collect();
-    let lines: Vec<_> = told.iter().map(|(event, said)| (said, election_of(event, said))).collect();
+    let described: Vec<_> = events
+        .map(|event| (event, sentence(event, scene)))
+        .filter(|(_, event_sentence)| is_key_event(event_sentence))
+        .collect();
+    let lines: Vec<_> = described
+        .iter()
+        .map(|(event, event_sentence)| (event_sentence, election_of(event, event_sentence)))
+        .collect();
     let items = fold_elections(&lines).into_iter();
     items
         .map(|item| (item.summary.as_ref().unwrap_or(&lines[item.main].0.text).to_string(), item.lines.len()))
@@ -140,8 +145,8 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
     act(&mut run, Action::Mislead { leader: s(5), follower: s(4), next: Index(2) });
     act(&mut run, Action::Send { from: s(5), to: s(4), empty: false });
     deliver(&mut run, 5, 4);
-    let LatestHeadline::Found(said) = headline(&run, EventId(0)) else { panic!("the loss is news") };
-    let lost = RunHeadline::of_event(&run, &said);
+    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else { panic!("the loss is news") };
+    let lost = RunHeadline::of_event(&run, &sentence);
     assert_eq!(lost.text, "S4 discards entry 2 to match S5's log");
     assert!(run.violations().is_empty() && !lost.detail.contains("never"), "{lost:?}");
 }

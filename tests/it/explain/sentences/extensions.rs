@@ -471,15 +471,15 @@ const STORIES: &[SentenceScenario] = &[
 #[test]
 fn short_scenarios_give_the_exact_sentences() {
     let mut missing = Vec::new();
-    for story in STORIES {
-        let servers = story.state.split('/').count() as u8;
-        let mut setup = Setup { rules_off: Rules::without(story.off), ..Setup::new(servers, 7) };
-        (story.options)(&mut setup.options);
-        let mut run = Run::from_start(&setup, StartState::State(story.state.into())).unwrap();
-        (story.script)(&mut run);
+    for scenario in STORIES {
+        let servers = scenario.state.split('/').count() as u8;
+        let mut setup = Setup { rules_off: Rules::without(scenario.off), ..Setup::new(servers, 7) };
+        (scenario.options)(&mut setup.options);
+        let mut run = Run::from_start(&setup, StartState::State(scenario.state.into())).unwrap();
+        (scenario.script)(&mut run);
         let all: Vec<String> = sentences(&run).iter().map(ToString::to_string).collect();
-        for expected in story.says.iter().filter(|says| !all.iter().any(|text| text.contains(**says))) {
-            missing.push(format!("{}: missing: {expected}\n{}", story.name, all.join("\n")));
+        for expected in scenario.says.iter().filter(|says| !all.iter().any(|text| text.contains(**says))) {
+            missing.push(format!("{}: missing: {expected}\n{}", scenario.name, all.join("\n")));
         }
     }
     assert!(missing.is_empty(), "{}", missing.join("\n\n"));

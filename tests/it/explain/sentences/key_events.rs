@@ -14,10 +14,10 @@ use wavetank::timeline::Run;
 
 /// Returns the sentences of a run's key events, and those of the others.
 fn partition_sentences(run: &Run) -> (Vec<String>, Vec<String>) {
-    let (story, rest): (Vec<EventSentence>, Vec<EventSentence>) =
+    let (key_events, rest): (Vec<EventSentence>, Vec<EventSentence>) =
         sentences(run).into_iter().partition(is_key_event);
     let texts = |sentences: Vec<EventSentence>| sentences.iter().map(ToString::to_string).collect();
-    (texts(story), texts(rest))
+    (texts(key_events), texts(rest))
 }
 
 fn leader(run: &Run) -> Option<ServerId> {
@@ -41,7 +41,7 @@ fn plain_run() -> (Run, ServerId) {
 #[test]
 fn elections_commits_and_crashes_are_the_key_events_of_a_run() {
     let (run, first) = plain_run();
-    let (story, _) = partition_sentences(&run);
+    let (key_events, _) = partition_sentences(&run);
     for expected in [
         format!("{first} times out and becomes a candidate in term 1"),
         format!("{first} becomes leader in term 1"),
@@ -49,15 +49,15 @@ fn elections_commits_and_crashes_are_the_key_events_of_a_run() {
         format!("{first} crashes"),
         " becomes leader in term 2".into(),
     ] {
-        let times = story.iter().filter(|text| text.contains(&expected)).count();
-        assert_eq!(times, 1, "{expected}\n{}", story.join("\n"));
+        let times = key_events.iter().filter(|text| text.contains(&expected)).count();
+        assert_eq!(times, 1, "{expected}\n{}", key_events.join("\n"));
     }
 }
 
 #[test]
 fn heartbeats_single_votes_acknowledgements_and_writes_are_not_key_events() {
     let (run, first) = plain_run();
-    let (story, rest) = partition_sentences(&run);
+    let (key_events, rest) = partition_sentences(&run);
     for expected in [
         format!("{first} sends heartbeats"),
         format!("resets its election timer on {first}'s heartbeat"),
@@ -67,10 +67,15 @@ fn heartbeats_single_votes_acknowledgements_and_writes_are_not_key_events() {
         " to disk".into(),
     ] {
         assert!(rest.iter().any(|text| text.contains(&expected)), "{expected}\n{}", rest.join("\n"));
-        let told: Vec<&String> = story.iter().filter(|text| text.contains(&expected)).collect();
-        assert!(told.is_empty(), "{expected}: {told:#?}");
+        let texts: Vec<&String> = key_events.iter().filter(|text| text.contains(&expected)).collect();
+        assert!(texts.is_empty(), "{expected}: {texts:#?}");
     }
-    assert!(story.len() * 10 < rest.len(), "{} of {} events", story.len(), story.len() + rest.len());
+    assert!(
+        key_events.len() * 10 < rest.len(),
+        "{} of {} events",
+        key_events.len(),
+        key_events.len() + rest.len()
+    );
 }
 
 /// Delivers S1's next request to S2. Returns whether that is a key event, and its sentence.
@@ -108,7 +113,7 @@ fn a_deletion_is_harmless_only_if_no_rule_was_ever_off_and_no_disk_has_lied() {
         }
         run.act(Action::Mislead { leader: s(1), follower: s(2), next: Index(2) }).unwrap();
         assert!(request(&mut run, false).1.contains("discards entry 2"));
-        sentences(&run).iter().any(|said| is_harmless_deletion(&run, said))
+        sentences(&run).iter().any(|sentence| is_harmless_deletion(&run, sentence))
     };
     assert!(is_harmless_after(&[]));
     assert!(!is_harmless_after(&[Action::SetDisk { server: s(3), lies: true, fsync: None }]));
@@ -154,7 +159,9 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
     let direct = Action::Propose { server: leader(&run).unwrap(), op: Op::Increment { key: "n".into() } };
     for action in [put("x", "1"), put("y", "2"), direct] {
         let event = run.act(action).unwrap();
-        assert!(matches!(headline(&run, event), LatestHeadline::Found(said) if said.about.event == event));
+        assert!(
+            matches!(headline(&run, event), LatestHeadline::Found(event_sentence) if event_sentence.about.event == event)
+        );
     }
     let tick = run
         .events()
@@ -165,8 +172,8 @@ fn your_own_request_is_the_headline_at_once_and_those_of_the_background_client_a
 
 /// Asserts that exactly these key events mention a request.
 fn assert_steps(run: &Run, request: &str, expected: &[&str]) {
-    let story = partition_sentences(run).0;
-    let steps: Vec<&String> = story.iter().filter(|line| line.contains(request)).collect();
+    let key_events = partition_sentences(run).0;
+    let steps: Vec<&String> = key_events.iter().filter(|line| line.contains(request)).collect();
     let fit = steps.iter().zip(expected).all(|(line, part)| line.contains(part));
     assert!(fit && steps.len() == expected.len(), "{steps:#?}");
 }
@@ -184,14 +191,17 @@ fn a_submitted_write_is_described_from_request_to_reply_and_those_of_the_workloa
         run.run_until(1_199_000);
         let found = headline(&run, sent);
         assert!(
-            matches!(&found, LatestHeadline::Found(said) if said.to_string().contains(" commits ")),
+            matches!(&found, LatestHeadline::Found(sentence) if sentence.to_string().contains(" commits ")),
             "{found:?}"
         );
         run.run_until(2_000_000);
         assert_steps(&run, "x = 1", &[" sends ", " redirects ", " appends ", " commits ", " tells "]);
         // For a write of the workload, only the commit is a key event.
-        let (story, rest) = partition_sentences(&run);
-        assert!(story.iter().all(|line| !line.contains(" k") || line.contains(" commits k")), "{story:#?}");
+        let (key_events, rest) = partition_sentences(&run);
+        assert!(
+            key_events.iter().all(|line| !line.contains(" k") || line.contains(" commits k")),
+            "{key_events:#?}"
+        );
         assert!(rest.iter().any(|line| line.contains("appends k")));
     }
 }
@@ -209,8 +219,8 @@ fn a_commit_is_the_headline_even_if_its_entries_were_appended_long_before() {
         run.act(Action::Propose { server, op: Op::Submit { text: n.to_string() } }).unwrap();
     }
     run.run_until(10_000_000);
-    let LatestHeadline::Found(said) = headline(&run, EventId(0)) else { panic!("nothing is news") };
-    assert!(said.to_string().starts_with(&format!("{server} commits entries 193–200")), "{said}");
+    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else { panic!("nothing is news") };
+    assert!(sentence.to_string().starts_with(&format!("{server} commits entries 193–200")), "{sentence}");
 }
 
 #[test]
@@ -218,10 +228,10 @@ fn a_request_to_a_crashed_server_is_reported_as_lost_and_is_the_headline_until_t
     let (mut run, first) = plain_run();
     let sent = run.act(put("x", "2")).unwrap();
     run.run_until(2_050_000);
-    let LatestHeadline::Found(said) = headline(&run, sent) else { panic!("the request is news") };
+    let LatestHeadline::Found(sentence) = headline(&run, sent) else { panic!("the request is news") };
     let lost = format!("C1's request x = 2 does not reach {first}, which is down");
     let waits = "C1 waits for a reply until it times out";
-    assert_eq!(said.text.to_string(), format!("{lost}. {waits}"));
+    assert_eq!(sentence.text.to_string(), format!("{lost}. {waits}"));
     assert_steps(&run, "x = 2", &[" sends ", &lost]);
 }
 
@@ -249,8 +259,8 @@ fn a_refused_vote_matters_and_is_the_headline_until_the_election_is_won() {
         deliver(&mut run, from, to);
         let event =
             run.events().iter().rfind(|event| matches!(event.what, EventKind::Delivered { .. })).unwrap();
-        let said = sentence(event, TraceContext::of(&run));
-        (is_key_event(&said), is_headline(event, &said, &run))
+        let event_sentence = sentence(event, TraceContext::of(&run));
+        (is_key_event(&event_sentence), is_headline(event, &event_sentence, &run))
     };
     assert_eq!(arrival(1, 2), (true, true), "S2 refuses");
     assert_eq!(arrival(1, 3), (false, false), "S3 votes");
@@ -327,11 +337,11 @@ fn a_command_of_free_text_is_quoted() {
 fn a_headline_is_found_behind_a_minute_of_heartbeats_and_is_unknown_once_the_trace_has_lost_it() {
     let mut run = Run::new(&Setup::new(5, 7)).unwrap();
     run.run_until(60_000_000);
-    let LatestHeadline::Found(said) = headline(&run, EventId(0)) else {
+    let LatestHeadline::Found(sentence) = headline(&run, EventId(0)) else {
         panic!("the election was not found")
     };
-    assert!(said.to_string().contains("becomes leader in term 1"), "{said}");
-    assert_eq!(headline(&run, EventId(said.about.event.0 + 1)), LatestHeadline::NoNews);
+    assert!(sentence.to_string().contains("becomes leader in term 1"), "{sentence}");
+    assert_eq!(headline(&run, EventId(sentence.about.event.0 + 1)), LatestHeadline::NoNews);
     run.run_until(600_000_000);
     assert_eq!(headline(&run, EventId(0)), LatestHeadline::Unknown);
 }

@@ -15,15 +15,15 @@ use wavetank::timeline::{Recording, Run, StartState};
 
 fn written(recording: &Recording, form: ExportFormat) -> (String, ReplaySummary) {
     let mut text = Vec::new();
-    let told = replay_into(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
-    (String::from_utf8(text).expect("it is text"), told)
+    let summary = replay_into(recording, &mut form.writer(&mut text, &|_| ())).unwrap();
+    (String::from_utf8(text).expect("it is text"), summary)
 }
 
 #[test]
 fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
     let mut count = 0;
     for recording in recordings() {
-        let (text, told) = written(recording, ExportFormat::Etcd);
+        let (text, summary) = written(recording, ExportFormat::Etcd);
         let (mut latest, mut sent) = (BTreeMap::new(), BTreeSet::new());
         let times: Vec<&str> = text.lines().map(|line| line.split(['"', ',']).nth(7).unwrap()).collect();
         assert!(times.is_sorted_by(|one, next| one < next), "etcd's script sorts the lines by these texts");
@@ -42,15 +42,19 @@ fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
             latest.insert(event["nid"].as_str().unwrap().to_string(), event.clone());
             count += 1;
         }
-        for server in told.world.servers() {
-            let (brief, id) = (server.summary(), server.node.id());
+        for server in summary.world.servers() {
+            let (server_summary, id) = (server.summary(), server.node.id());
             // A server with pending writes has transitions that are not exported yet.
-            let settled = brief.up && server.disk.queue.is_empty();
+            let settled = server_summary.up && server.disk.queue.is_empty();
             let Some(event) = latest.get(&id.number().to_string()).filter(|_| settled) else { continue };
-            let vote = brief.voted_for.map_or(0, |id| id.number()).to_string();
-            let said = (&event["state"]["term"], &event["state"]["vote"], &event["log"]);
-            assert_eq!(said, (&brief.term.0.into(), &vote.into(), &brief.last_index.0.into()), "{id}");
-            assert_eq!(event["role"] == "StateLeader", brief.role == RoleName::Leader, "{id}");
+            let vote = server_summary.voted_for.map_or(0, |id| id.number()).to_string();
+            let exported = (&event["state"]["term"], &event["state"]["vote"], &event["log"]);
+            assert_eq!(
+                exported,
+                (&server_summary.term.0.into(), &vote.into(), &server_summary.last_index.0.into()),
+                "{id}"
+            );
+            assert_eq!(event["role"] == "StateLeader", server_summary.role == RoleName::Leader, "{id}");
         }
     }
     assert!(count > least(20_000), "{count} lines");
@@ -59,7 +63,7 @@ fn the_trace_for_etcds_specification_ends_where_the_run_ends() {
 #[test]
 fn the_last_state_for_apalache_is_that_of_the_servers() {
     for recording in recordings() {
-        let (text, told) = written(recording, ExportFormat::Itf);
+        let (text, summary) = written(recording, ExportFormat::Itf);
         let trace: Value = serde_json::from_str(&text).unwrap();
         let states = trace["states"].as_array().unwrap();
         let last = states.last().unwrap();
@@ -68,7 +72,7 @@ fn the_last_state_for_apalache_is_that_of_the_servers() {
         for state in states {
             assert!(variables.iter().all(|name| state.get(name).is_some()), "each state has all variables");
         }
-        for server in told.world.servers() {
+        for server in summary.world.servers() {
             let of = |name: &str| {
                 let pairs = last[name]["#map"].as_array().unwrap();
                 pairs.iter().find(|pair| pair[0] == server.node.id().to_string()).unwrap()[1].clone()
@@ -91,20 +95,20 @@ fn the_last_state_for_apalache_is_that_of_the_servers() {
 #[test]
 fn states_for_tlc_are_read_back_as_the_servers_were() {
     for recording in recordings() {
-        let (text, told) = written(recording, ExportFormat::Tlc);
+        let (text, summary) = written(recording, ExportFormat::Tlc);
         let trace: Value = serde_json::from_str(&text).unwrap();
         let states = trace["counterexample"]["state"].as_array().unwrap();
         let itf: Value = serde_json::from_str(&written(recording, ExportFormat::Itf).0).unwrap();
         assert_eq!(states.len(), itf["states"].as_array().unwrap().len());
         assert!((1..).zip(states).all(|(number, state)| state[0] == number), "TLC counts from 1");
 
-        let mut intake = StreamReader::new("run.json");
-        intake.take(text.as_bytes()).unwrap();
-        let account = merge_files(vec![intake.finish().unwrap()]).remove(0);
-        for (server, read) in told.world.servers().iter().zip(final_states(&account)) {
+        let mut reader = StreamReader::new("run.json");
+        reader.take(text.as_bytes()).unwrap();
+        let cluster_log = merge_files(vec![reader.finish().unwrap()]).remove(0);
+        for (server, read) in summary.world.servers().iter().zip(final_states(&cluster_log)) {
             let (node, id) = (&server.node, server.node.id());
-            assert_eq!(account.name(read.server), id.to_string());
-            let vote = read.vote.map(|vote| account.name(vote).to_string());
+            assert_eq!(cluster_log.name(read.server), id.to_string());
+            let vote = read.vote.map(|vote| cluster_log.name(vote).to_string());
             assert_eq!(
                 (read.term, vote),
                 (node.term().0, node.voted_for().map(|vote| vote.to_string())),
@@ -122,7 +126,7 @@ fn states_for_tlc_are_read_back_as_the_servers_were() {
 #[test]
 fn perfetto_sees_each_server_in_one_role_at_any_time_and_every_message() {
     for recording in recordings() {
-        let (text, told) = written(recording, ExportFormat::Perfetto);
+        let (text, summary) = written(recording, ExportFormat::Perfetto);
         let trace: Value = serde_json::from_str(&text).unwrap();
         let events = trace["traceEvents"].as_array().unwrap();
         let number = |event: &Value, name: &str| event[name].as_u64().unwrap();
@@ -139,7 +143,7 @@ fn perfetto_sees_each_server_in_one_role_at_any_time_and_every_message() {
             *end = begin + number(event, "dur");
         }
         let roles: Vec<u64> = ends.iter().filter(|((_, tid), _)| *tid == 1).map(|(_, end)| *end).collect();
-        assert_eq!(roles, vec![told.world.now_us(); told.world.servers().len()]);
+        assert_eq!(roles, vec![summary.world.now_us(); summary.world.servers().len()]);
         let (lines, ..) = trace_of(recording, no_listener());
         let arrived = |line: &&Value| line["kind"] == "delivered" && !line["server"].is_null();
         assert_eq!(messages, lines.iter().filter(arrived).count() as u64);
@@ -185,8 +189,8 @@ fn only_a_run_of_figure_2_that_begins_empty_becomes_a_module_for_tlc() {
     run.run_until(1_000_000);
     let recording = run.recording();
     assert!(ExportFormat::Tla.unsupported_reason(&recording).is_none());
-    let (module, told) = written(&recording, ExportFormat::Tla);
-    let led = told.world.servers().iter().any(|server| server.node.is_leader());
+    let (module, summary) = written(&recording, ExportFormat::Tla);
+    let led = summary.world.servers().iter().any(|server| server.node.is_leader());
     assert_eq!(module.contains(r#"do |-> "BecomeLeader""#), led);
     assert!(led && module.starts_with("---") && module.trim_end().ends_with("==="));
     let why =

@@ -26,7 +26,7 @@ fn settled() -> (Run, ServerId, Vec<ServerId>) {
 }
 
 fn texts(run: &mut Run, line: &str) -> Vec<String> {
-    let lines = say(run, line).into_iter().map(|said| match said {
+    let lines = say(run, line).into_iter().map(|output| match output {
         ConsoleOutput::Text(text) => text,
         other => panic!("{line}: {other:?}"),
     });
@@ -40,11 +40,12 @@ fn voters(run: &Run, id: ServerId) -> ServerSet {
 #[test]
 fn a_server_that_is_added_is_started_first() {
     let (mut run, leader, _) = settled();
-    let said = texts(&mut run, "add s6");
-    assert!(said[0].starts_with("S6 starts. Its disk is empty"), "{said:?}");
+    let output = texts(&mut run, "add s6");
+    assert!(output[0].starts_with("S6 starts. Its disk is empty"), "{output:?}");
     assert!(
-        said[1].contains(&format!("{leader} appends the configuration S1, S2, S3, S4, S5 and S6 as entry 2")),
-        "{said:?}"
+        output[1]
+            .contains(&format!("{leader} appends the configuration S1, S2, S3, S4, S5 and S6 as entry 2")),
+        "{output:?}"
     );
     assert_eq!(voters(&run, leader), ServerSet::first(6));
     let why = answer(&mut run, "add S7").unwrap_err();
@@ -87,9 +88,9 @@ fn nobody_can_be_added_while_nobody_leads_or_may_decide() {
 #[test]
 fn a_joint_change_is_begun_and_left() {
     let (mut run, leader, _) = settled();
-    let said = texts(&mut run, &format!("joint {leader}, S6 s7 learners S8 manual"));
-    assert_eq!(said.len(), 4, "three servers start, then they join: {said:?}");
-    assert!(said[3].contains("Until it is left"), "{said:?}");
+    let output = texts(&mut run, &format!("joint {leader}, S6 s7 learners S8 manual"));
+    assert_eq!(output.len(), 4, "three servers start, then they join: {output:?}");
+    assert!(output[3].contains("Until it is left"), "{output:?}");
     later(&mut run, 500);
     let (_, rows) = table(&mut run, "members");
     let row = &rows[leader.slot()];
@@ -326,8 +327,8 @@ fn every_option_is_listed_and_can_be_set() {
         ("set workloadEvery 1s", "workloadEvery is now 1 s"),
         ("set driftPpm 1000", "drift is now 0.1%"),
     ] {
-        let said = texts(&mut run, line);
-        assert!(said[0].starts_with(says), "{line}: {said:?}");
+        let output = texts(&mut run, line);
+        assert!(output[0].starts_with(says), "{line}: {output:?}");
     }
     let options = run.world().options();
     assert_eq!(
@@ -335,10 +336,10 @@ fn every_option_is_listed_and_can_be_set() {
         (200_000, 40_000, 2500)
     );
     assert_eq!((options.reads, options.check_quorum, options.pre_vote), (ReadMode::ReadIndex, true, false));
-    let said = texts(&mut run, "set lease on");
+    let output = texts(&mut run, "set lease on");
     assert!(
-        said[1].starts_with("Leases need stickiness"),
-        "what one may not have thought of is said: {said:?}"
+        output[1].starts_with("Leases need stickiness"),
+        "what one may not have thought of is said: {output:?}"
     );
     for (line, says) in [
         ("set lease on", "Nothing to do: that is already the case."),
@@ -467,9 +468,9 @@ fn tab_completes_the_new_commands_too() {
 #[test]
 fn links_fail_in_ways_that_have_names() {
     let mut run = in_state("S1:L1 1 / S2 1 / S3 1");
-    let told = answer(&mut run, "links ONEWAY").unwrap();
+    let text = answer(&mut run, "links ONEWAY").unwrap();
     assert_eq!(
-        told,
+        text,
         "Links are cut in the pattern ‘one way’. Remaining links: S1→S2, S1→S3 and S2–S3 (D6.2)."
     );
     let (_, rows) = table(&mut run, "links");
@@ -493,8 +494,8 @@ fn faults_are_scheduled_shown_and_ended() {
         answer(&mut run, "schedule").unwrap(),
         "There are no schedules. ‘schedule crash 5s for 1s’ adds one."
     );
-    let told = answer(&mut run, "schedule crash 5s for 1s").unwrap();
-    assert_eq!(told, "From now on, a random server crashes every 5 s, for 1 s each time.");
+    let text = answer(&mut run, "schedule crash 5s for 1s").unwrap();
+    assert_eq!(text, "From now on, a random server crashes every 5 s, for 1 s each time.");
     answer(&mut run, "every LINKS bridge 250").unwrap();
     later(&mut run, 100);
     let (_, rows) = table(&mut run, "schedule");
@@ -528,9 +529,9 @@ fn background_clients_are_set_to_work_shown_and_stopped() {
     let nothing = "There are no background clients. ‘workload 3 clients 50ms reads 50%’ starts three.";
     assert_eq!(answer(&mut run, "workload").unwrap(), nothing);
     let line = "workload 3 clients 50ms reads 50% increments 12.5% hot 80% mode readIndex";
-    let told = "C2 to C4 each send a request for one of 5 keys (80% for k0) every 50 ms: 50% reads, 12.5% increments and 37.5% writes. Reads are answered by ReadIndex.";
-    assert_eq!(answer(&mut run, line).unwrap(), told);
-    assert_eq!(answer(&mut run, "workload").unwrap(), told);
+    let expected = "C2 to C4 each send a request for one of 5 keys (80% for k0) every 50 ms: 50% reads, 12.5% increments and 37.5% writes. Reads are answered by ReadIndex.";
+    assert_eq!(answer(&mut run, line).unwrap(), expected);
+    assert_eq!(answer(&mut run, "workload").unwrap(), expected);
     assert_eq!(
         answer(&mut run, "load 1 client 1s keys 1").unwrap(),
         "C2 sends a request for the same key every 1 s: 100% writes."
@@ -648,14 +649,14 @@ fn every_command_has_a_line_that_does_it() {
     for line in lines {
         assert!(parse(line).is_ok(), "{line}");
         let before = run.world().events();
-        let said = shell.execute(line, &mut run);
-        assert!(!said.is_empty() || line == "history", "{line} says what it did");
+        let output = shell.execute(line, &mut run);
+        assert!(!output.is_empty() || line == "history", "{line} says what it did");
         let asks = matches!(
-            said.first(),
+            output.first(),
             Some(ConsoleOutput::Table { .. } | ConsoleOutput::Clear | ConsoleOutput::Hunt(..))
         ) || matches!(line, "history" | "help");
-        let refused = matches!(said.first(), Some(ConsoleOutput::Error(_)));
-        assert!(asks || refused || run.world().events() > before, "{line} does something: {said:?}");
+        let refused = matches!(output.first(), Some(ConsoleOutput::Error(_)));
+        assert!(asks || refused || run.world().events() > before, "{line} does something: {output:?}");
         later(&mut run, 400);
     }
     assert!(!run.world().rules().is_on(Rule::OneVotePerTerm));

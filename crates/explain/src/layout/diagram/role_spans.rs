@@ -27,8 +27,8 @@ pub struct RoleSpan {
 }
 
 impl RoleSpan {
-    fn of(row: usize, brief: &ServerSummary, from_us: u64, to_us: u64, since: Option<usize>) -> RoleSpan {
-        let ServerSummary { up, paused, role, term, .. } = *brief;
+    fn of(row: usize, summary: &ServerSummary, from_us: u64, to_us: u64, since: Option<usize>) -> RoleSpan {
+        let ServerSummary { up, paused, role, term, .. } = *summary;
         RoleSpan { row, from_us, to_us, up, paused, role, term, since }
     }
 

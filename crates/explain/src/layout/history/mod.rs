@@ -143,31 +143,31 @@ enum AxisItem {
 
 /// Lays out a checked history. If it is not linearizable, only the failing key is shown.
 #[must_use]
-pub fn picture(account: &ImportedHistory, judgement: &LinearizabilityReport) -> HistoryPicture {
-    let choice = select_operations(account, judgement);
-    let mut layout = HistoryLayout::new(account, &choice);
+pub fn picture(history: &ImportedHistory, judgement: &LinearizabilityReport) -> HistoryPicture {
+    let choice = select_operations(history, judgement);
+    let mut layout = HistoryLayout::new(history, &choice);
     layout.place(&choice);
     let mut picture = layout.finish();
 
     let (verdict, reason) = match &judgement.verdict {
         LinearizabilityVerdict::Yes => ("yes", None),
-        LinearizabilityVerdict::No(failure) => ("no", Some(account.sentence(failure))),
+        LinearizabilityVerdict::No(failure) => ("no", Some(history.sentence(failure))),
         LinearizabilityVerdict::Undecided => ("undecided", None),
     };
     picture.title = say!("history-picture-title", verdict).into();
     let shown = choice.operations.len();
     let part = (shown < choice.of).then(|| say!("history-picture-part", shown, all = choice.of).to_string());
-    let remarks = account.remarks.iter().map(ToString::to_string);
+    let remarks = history.remarks.iter().map(ToString::to_string);
     picture.reason = reason;
     picture.notes = part.into_iter().chain(remarks).collect();
     picture
 }
 
 fn select_operations<'a>(
-    account: &ImportedHistory,
+    history: &ImportedHistory,
     judgement: &'a LinearizabilityReport,
 ) -> SelectedOperations<'a> {
-    let operations = &account.history.0;
+    let operations = &history.history.0;
     let by_call = |mut places: Vec<usize>| {
         crate::collections::sort_by_key(&mut places, |at| (operations[*at].call_us, *at));
         places
@@ -216,7 +216,7 @@ fn bar_label(op: &Op, output: Option<String>) -> String {
 
 /// Assigns coordinates from left to right.
 struct HistoryLayout<'a> {
-    account: &'a ImportedHistory,
+    imported: &'a ImportedHistory,
     gutter: f64,
     bars: Vec<OperationBar>,
     clients: Vec<u32>,
@@ -227,8 +227,8 @@ struct HistoryLayout<'a> {
 }
 
 impl<'a> HistoryLayout<'a> {
-    fn new(account: &'a ImportedHistory, choice: &SelectedOperations) -> HistoryLayout<'a> {
-        let operations = choice.operations.iter().map(|at| &account.history.0[*at]);
+    fn new(history: &'a ImportedHistory, choice: &SelectedOperations) -> HistoryLayout<'a> {
+        let operations = choice.operations.iter().map(|at| &history.history.0[*at]);
         let bars = operations.clone().zip(&choice.operations).map(|(operation, at)| {
             let answer = operation.done.as_ref().map(|done| match &done.answer {
                 crate::check::history::OperationResult::Output(KvOutput::Value(None)) => "∅".into(),
@@ -241,11 +241,11 @@ impl<'a> HistoryLayout<'a> {
                 None => OperationStatus::Open,
             };
             let words = bar_label(&operation.op, answer);
-            OperationBar { from: 0.0, to: 0.0, y: 0.0, look, words, about: account.describe(operation) }
+            OperationBar { from: 0.0, to: 0.0, y: 0.0, look, words, about: history.describe(operation) }
         });
 
         let clients: Vec<u32> = operations.clone().map(|operation| operation.client).collect();
-        let longest = clients.iter().map(|client| name(account, *client).chars().count()).max().unwrap_or(0);
+        let longest = clients.iter().map(|client| name(history, *client).chars().count()).max().unwrap_or(0);
 
         let first_us = operations.clone().map(|operation| operation.call_us).min().unwrap_or(0);
         let last_us = operations
@@ -253,14 +253,14 @@ impl<'a> HistoryLayout<'a> {
             .max()
             .unwrap_or(0);
         let seen =
-            account.annotations.iter().filter(|note| note.to_us >= first_us && note.from_us <= last_us);
+            history.annotations.iter().filter(|note| note.to_us >= first_us && note.from_us <= last_us);
         let bands = seen.map(|note| {
             let words = shortened_to(2 * LABEL_MAX, note.text.clone());
             (note.from_us.max(first_us), note.to_us.min(last_us), words)
         });
 
         HistoryLayout {
-            account,
+            imported: history,
             gutter: 20.0 + (LETTER_PX + 0.8) * longest as f64,
             bars: bars.collect(),
             clients,
@@ -274,7 +274,7 @@ impl<'a> HistoryLayout<'a> {
     fn moments(&self, choice: &SelectedOperations) -> Vec<(u64, AxisItem)> {
         let mut moments = Vec::new();
         for (bar, at) in choice.operations.iter().enumerate() {
-            let operation = &self.account.history.0[*at];
+            let operation = &self.imported.history.0[*at];
             match &operation.done {
                 Some(done) if done.at_us == operation.call_us => {
                     moments.push((done.at_us, AxisItem::Instant(bar)))
@@ -394,7 +394,7 @@ impl<'a> HistoryLayout<'a> {
                 }
                 bar.y = y + ROW_PX * (row as f64 + 0.5);
             }
-            self.picture.names.push((name(self.account, client), y + 0.5 * ROW_PX));
+            self.picture.names.push((name(self.imported, client), y + 0.5 * ROW_PX));
             y += ROW_PX * ends.len() as f64;
         }
 
@@ -431,7 +431,7 @@ impl OperationBar {
     }
 }
 
-fn name(account: &ImportedHistory, client: u32) -> String {
-    let name = account.client(client).unwrap_or_else(|| say!("history-picture-nobody").into());
+fn name(history: &ImportedHistory, client: u32) -> String {
+    let name = history.client(client).unwrap_or_else(|| say!("history-picture-nobody").into());
     shortened_to(NAME_MAX, name)
 }

@@ -69,15 +69,15 @@ fn spacing(class: MarkClass) -> f64 {
 impl TermHistoryPicture {
     /// Lays out the visible range. `end` is the position up to which the run is known.
     #[must_use]
-    pub fn of(tape: &TermHistory, window: &VisibleRange, end: f64) -> TermHistoryPicture {
+    pub fn of(history: &TermHistory, window: &VisibleRange, end: f64) -> TermHistoryPicture {
         let lane = |row: &TimeSeries<ServerLaneState>| visible_segments(row, window, end, display_priority);
         TermHistoryPicture {
-            lanes: tape.lanes().iter().map(lane).collect(),
-            cuts: visible_segments(tape.cuts(), window, end, |cuts| {
+            lanes: history.lanes().iter().map(lane).collect(),
+            cuts: visible_segments(history.cuts(), window, end, |cuts| {
                 u8::from(cuts.iter().any(|cut| !cut.is_empty()))
             }),
-            configurations: visible_segments(tape.configurations(), window, end, |_| 0),
-            marks: MarkClass::ALL.map(|class| visible_marks(tape.marks(class), window, spacing(class))),
+            configurations: visible_segments(history.configurations(), window, end, |_| 0),
+            marks: MarkClass::ALL.map(|class| visible_marks(history.marks(class), window, spacing(class))),
         }
     }
 
@@ -90,8 +90,8 @@ impl TermHistoryPicture {
 }
 
 /// Ranks server states: of several in one pixel, the highest is drawn.
-fn display_priority(standing: &ServerLaneState) -> u8 {
-    match (standing.life, standing.role) {
+fn display_priority(lane_state: &ServerLaneState) -> u8 {
+    match (lane_state.life, lane_state.role) {
         (ProcessStatus::Down, _) => 4,
         (ProcessStatus::Retired | ProcessStatus::Paused, _) => 3,
         (ProcessStatus::Up, RoleName::Leader) => 2,

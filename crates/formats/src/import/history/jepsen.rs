@@ -67,11 +67,11 @@ pub(super) fn read(text: &str, initial: Option<&str>) -> Result<ImportedHistory,
         Ok(())
     })?;
 
-    let mut told = JepsenHistoryBuilder { shape: survey.shape(), ..JepsenHistoryBuilder::default() };
-    each_event(text, &mut |event| told.add_event(&event))?;
-    let mut account = told.finish(initial);
-    account.remarks.extend(survey.is_mixed().then(|| say!("history-pairs-are-values")));
-    Ok(account)
+    let mut builder = JepsenHistoryBuilder { shape: survey.shape(), ..JepsenHistoryBuilder::default() };
+    each_event(text, &mut |event| builder.add_event(&event))?;
+    let mut history = builder.finish(initial);
+    history.remarks.extend(survey.is_mixed().then(|| say!("history-pairs-are-values")));
+    Ok(history)
 }
 
 fn each_event(
@@ -307,7 +307,7 @@ impl JepsenHistoryBuilder {
         let stays = |at: &usize| kept[*at];
         let places = (0..self.places.len()).filter(stays).map(|at| self.places[at]).collect();
         let operations = self.operations.into_iter().enumerate().filter(|(at, _)| kept[*at]);
-        let mut account = ImportedHistory {
+        let mut history = ImportedHistory {
             history: ClientHistory(operations.map(|(_, operation)| operation).collect()),
             clients: self.clients.names,
             places,
@@ -316,16 +316,16 @@ impl JepsenHistoryBuilder {
         };
 
         let initial = initial.map(|text| EdnParser::new(text).first().unwrap_or(EdnValue::Text(text.into())));
-        add_initial_writes(&mut account, initial.as_ref().and_then(EdnValue::canonical).as_deref());
-        unquote_values(&mut account.history.0);
+        add_initial_writes(&mut history, initial.as_ref().and_then(EdnValue::canonical).as_deref());
+        unquote_values(&mut history.history.0);
         if self.shape.versioned {
             let versions =
-                (0..).zip(&account.places).filter_map(|(at, place)| Some((at, *self.versions.get(place)?)));
+                (0..).zip(&history.places).filter_map(|(at, place)| Some((at, *self.versions.get(place)?)));
             let unchecked =
-                check_versions(&mut account.history.0[..account.places.len()], &versions.collect());
-            account.remarks.push(say!("history-versioned", unchecked));
+                check_versions(&mut history.history.0[..history.places.len()], &versions.collect());
+            history.remarks.push(say!("history-versioned", unchecked));
         }
-        account
+        history
     }
 }
 

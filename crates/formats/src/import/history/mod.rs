@@ -63,11 +63,11 @@ pub fn read(text: &str) -> Result<ImportedHistory, String> {
 /// See [`read`].
 pub fn read_from(text: &str, initial: Option<&str>) -> Result<ImportedHistory, String> {
     let text = &without_remarks(text.trim_start_matches('\u{feff}'));
-    let started = |mut account: ImportedHistory| {
-        add_initial_writes(&mut account, initial);
-        account
+    let started = |mut history: ImportedHistory| {
+        add_initial_writes(&mut history, initial);
+        history
     };
-    let mut account = match recognise(text) {
+    let mut history = match recognise(text) {
         FileType::Jepsen => jepsen::read(text, initial),
         FileType::Porcupine => porcupine::read(text).map(started),
         FileType::History | FileType::Json => native_json::read(text).map(started),
@@ -78,11 +78,11 @@ pub fn read_from(text: &str, initial: Option<&str>) -> Result<ImportedHistory, S
         }
     }?;
 
-    if account.places.is_empty() {
+    if history.places.is_empty() {
         return Err(say!("history-no-operations").into());
     }
-    account.remarks.extend(initial.map(|value| say!("history-initial", value)));
-    Ok(account)
+    history.remarks.extend(initial.map(|value| say!("history-initial", value)));
+    Ok(history)
 }
 
 /// Blanks the lines around a history that was pasted from an issue or a terminal: leading prose, comments and
@@ -103,9 +103,9 @@ fn without_remarks(text: &str) -> Cow<'_, str> {
 }
 
 /// Adds a write of the initial value to every key, which returns before anything else does.
-fn add_initial_writes(account: &mut ImportedHistory, initial: Option<&str>) {
+fn add_initial_writes(history: &mut ImportedHistory, initial: Option<&str>) {
     let Some(value) = initial else { return };
-    let operations = &mut account.history.0;
+    let operations = &mut history.history.0;
     if operations.iter().any(|operation| operation.done.as_ref().is_some_and(|done| done.at_us == 0)) {
         for operation in operations.iter_mut() {
             operation.call_us = operation.call_us.saturating_add(1);

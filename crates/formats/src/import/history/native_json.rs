@@ -27,11 +27,11 @@ pub(super) fn read(text: &str) -> Result<ImportedHistory, String> {
 
 /// Adds a warning if one client's operations overlap. They are still checked, but suggest a mistake in the
 /// recording.
-fn with_overlap_remark(mut account: ImportedHistory) -> ImportedHistory {
-    account
+fn with_overlap_remark(mut history: ImportedHistory) -> ImportedHistory {
+    history
         .remarks
-        .extend(account.history.check_clients().err().map(|overlap| say!("history-overlap", overlap)));
-    account
+        .extend(history.history.check_clients().err().map(|overlap| say!("history-overlap", overlap)));
+    history
 }
 
 fn unreadable(why: impl Into<String>) -> String {
@@ -65,9 +65,9 @@ fn read_leniently(text: &str, strict: &str) -> Result<ImportedHistory, String> {
     let mut operations = operations(text, is_array, strict)?;
     let calls = to_microseconds(&mut operations);
 
-    let mut told = JsonHistoryBuilder::default();
+    let mut builder = JsonHistoryBuilder::default();
     for (place, (end, fields)) in operations.into_iter().enumerate() {
-        told.add_operation(place, fields).map_err(|why| {
+        builder.add_operation(place, fields).map_err(|why| {
             let why = why.to_string();
             unreadable(match is_array {
                 // The strict parser's message includes the column.
@@ -78,25 +78,25 @@ fn read_leniently(text: &str, strict: &str) -> Result<ImportedHistory, String> {
         })?;
     }
 
-    let JsonHistoryBuilder { clients, mut account, failed, ignored } = told;
-    account.clients = clients.names;
-    account.remarks.extend((failed > 0).then(|| say!("history-failed", count = failed)));
-    account.remarks.extend(missing_key_remark(&ignored));
+    let JsonHistoryBuilder { clients, imported: mut history, failed, ignored } = builder;
+    history.clients = clients.names;
+    history.remarks.extend((failed > 0).then(|| say!("history-failed", count = failed)));
+    history.remarks.extend(missing_key_remark(&ignored));
 
-    let mut account = with_overlap_remark(account);
+    let mut history = with_overlap_remark(history);
     if let Some(calls) = calls {
         // The clock may be too coarse to show which came first, so a return and a call at the same time overlap.
-        let returns = account.history.0.iter_mut().filter_map(|operation| operation.done.as_mut());
+        let returns = history.history.0.iter_mut().filter_map(|operation| operation.done.as_mut());
         returns.for_each(|done| done.at_us += u64::from(calls.contains(&done.at_us)));
-        account.remarks.push(say!("history-times-converted"));
+        history.remarks.push(say!("history-times-converted"));
     }
-    Ok(account)
+    Ok(history)
 }
 
 #[derive(Default)]
 struct JsonHistoryBuilder {
     clients: ClientNumbering,
-    account: ImportedHistory,
+    imported: ImportedHistory,
     failed: usize,
     /// The unknown fields of operations without a key. One of them may be meant as the key.
     ignored: BTreeSet<String>,
@@ -147,8 +147,8 @@ impl JsonHistoryBuilder {
             fields.entry("ok").or_insert(true.into());
         }
 
-        self.account.history.0.push(HistoryOperation::deserialize(Value::Object(fields))?);
-        self.account.places.push(place);
+        self.imported.history.0.push(HistoryOperation::deserialize(Value::Object(fields))?);
+        self.imported.places.push(place);
         Ok(())
     }
 }

@@ -157,9 +157,9 @@ fn history_from_operations(written: Vec<PorcupineOperation>) -> Result<ImportedH
     {
         let PorcupineInput { op, key, value } = input;
         let unanswered = metadata == UNANSWERED;
-        let told = || output.get("Value").and_then(Value::as_str).unwrap_or_default();
+        let returned = || output.get("Value").and_then(Value::as_str).unwrap_or_default();
         let (op, answer) = match op {
-            0 => (Op::Get { key }, KvOutput::Value(non_empty(told()))),
+            0 => (Op::Get { key }, KvOutput::Value(non_empty(returned()))),
             1 => (write_operation(key, &value), KvOutput::Done),
             2 => (Op::Append { key, value }, KvOutput::Done),
             other => {
@@ -180,23 +180,23 @@ fn history_from_page(
         return Err(say!("history-page-without", notes = notes.len()).into());
     }
 
-    let told: Option<Vec<ParsedOperation>> =
+    let parsed: Option<Vec<ParsedOperation>> =
         drawn.iter().map(|drawn| ParsedOperation::of(&drawn.description)).collect();
-    let Some(told) = told else {
+    let Some(parsed) = parsed else {
         let strange = drawn.iter().find(|drawn| ParsedOperation::of(&drawn.description).is_none());
         let name =
             strange.map(|drawn| shortened_to(WORDS_MAX, drawn.description.clone())).unwrap_or_default();
         return Err(say!("history-unknown-description", name).into());
     };
 
-    let versions = ValuesByVersion::of(&told);
+    let versions = ValuesByVersion::of(&parsed);
     let time = |original: &str, place: i64| original.parse().unwrap_or(place);
-    let timed: Vec<TimedOperation> = told
+    let timed: Vec<TimedOperation> = parsed
         .into_iter()
         .zip(drawn)
         .enumerate()
-        .map(|(place, (told, drawn))| {
-            let (op, answer) = versions.operation(told);
+        .map(|(place, (parsed, drawn))| {
+            let (op, answer) = versions.operation(parsed);
             let call_ns = time(&drawn.original_start, drawn.start);
             let ret_ns = time(&drawn.original_end, drawn.end);
             TimedOperation { client: drawn.client_id, place, call_ns, ret_ns, op, answer }
@@ -262,20 +262,20 @@ fn build_history(
     }
 
     let mut clients = ClientNumbering::default();
-    let mut account = ImportedHistory::default();
+    let mut history = ImportedHistory::default();
     for (TimedOperation { client, place, op, answer, .. }, (call_us, at_us)) in timed.into_iter().zip(times) {
         let client = clients.number(say!("history-client", client = client.to_string()).into());
         let done = answer.map(|answer| OperationReturn { at_us, answer });
-        account.history.0.push(HistoryOperation { client, op, call_us, done });
-        account.places.push(place);
+        history.history.0.push(HistoryOperation { client, op, call_us, done });
+        history.places.push(place);
     }
-    account.clients = clients.names;
+    history.clients = clients.names;
 
     let notes = notes.into_iter();
-    account.annotations = notes
+    history.annotations = notes
         .map(|(from, to, text)| HistoryAnnotation { from_us: since(from), to_us: since(to.max(from)), text })
         .collect();
-    Ok(account)
+    Ok(history)
 }
 
 /// Maps the empty string to `None`, as these stores do not distinguish them.
@@ -370,10 +370,10 @@ fn not_zero(value: &str) -> &str {
 struct ValuesByVersion<'a>(HashMap<(&'a str, u64), &'a str>);
 
 impl<'a> ValuesByVersion<'a> {
-    fn of(told: &[ParsedOperation<'a>]) -> ValuesByVersion<'a> {
+    fn of(parsed: &[ParsedOperation<'a>]) -> ValuesByVersion<'a> {
         let mut values = HashMap::new();
-        for told in told {
-            if let ParsedOperation::GetVersion(key, value, version, "OK") = *told {
+        for parsed in parsed {
+            if let ParsedOperation::GetVersion(key, value, version, "OK") = *parsed {
                 values.entry((key, version)).or_insert(value);
             }
         }
@@ -388,9 +388,9 @@ impl<'a> ValuesByVersion<'a> {
         }
     }
 
-    fn operation(&self, told: ParsedOperation) -> (Op, Option<OperationResult>) {
+    fn operation(&self, parsed: ParsedOperation) -> (Op, Option<OperationResult>) {
         let done = |output: KvOutput| Some(output.into());
-        match told {
+        match parsed {
             ParsedOperation::Get(key, out) => {
                 (Op::Get { key: key.into() }, done(KvOutput::Value(non_empty(out))))
             }

@@ -138,10 +138,10 @@ impl LogReader for EtcdLogReader {
 
         let parsed =
             split_json(record.text).and_then(of_json).or_else(|| split_text(record.text).map(of_text));
-        let told = parsed.and_then(|(prefix, at_us, line, is_open)| {
+        let recognised = parsed.and_then(|(prefix, at_us, line, is_open)| {
             self.read_line(prefix, &line, LogLinePosition { line: record.line, at_us, is_open }, draft)
         });
-        if told.is_none() {
+        if recognised.is_none() {
             draft.count_skipped(SkipReason::Details);
         }
     }

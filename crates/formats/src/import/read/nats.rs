@@ -43,7 +43,7 @@ impl LogReader for NatsLogReader {
     }
 
     fn record(&mut self, ServerLogLine { text, line, is_open }: ServerLogLine, draft: &mut FileFacts) {
-        let Some([head, peer, group, said]) = match_pattern(text, "{}RAFT [{} - {}] {}") else {
+        let Some([head, peer, group, message]) = match_pattern(text, "{}RAFT [{} - {}] {}") else {
             self.name(text);
             return draft.count_skipped(SkipReason::Lines);
         };
@@ -51,17 +51,17 @@ impl LogReader for NatsLogReader {
         // The prefix looks like `[1234] 2026/12/18 18:48:03.496114 [DBG]`. Its time is optional.
         let at_us = timestamps::last(head);
         let own = draft.server(peer);
-        let said = said.trim_end();
+        let message = message.trim_end();
         if let Some(name) = self.names.get(peer) {
             draft.set_label(own, name);
         }
 
         let strand = self.strands.of(own, Some(group), at_us, draft);
-        let is_cut = is_open && said.matches('{').count() != said.matches('}').count();
+        let is_cut = is_open && message.matches('{').count() != message.matches('}').count();
         let facts = if is_cut {
             None
         } else {
-            self.groups.entry(strand).or_default().parse_message(own, said, draft)
+            self.groups.entry(strand).or_default().parse_message(own, message, draft)
         };
         match facts {
             Some(facts) => {
@@ -95,21 +95,21 @@ impl NatsRaftGroup {
     fn parse_message(
         &mut self,
         own: ServerIndex,
-        said: &str,
+        message: &str,
         draft: &mut FileFacts,
     ) -> Option<Vec<(ServerIndex, LogFactKind)>> {
-        let number = |name| field(said, name)?.parse::<u64>().ok();
-        let fact = if said.starts_with("Started (") {
+        let number = |name| field(message, name)?.parse::<u64>().ok();
+        let fact = if message.starts_with("Started (") {
             (self.candidate_term, self.reached) = (None, self.reached.map(|(term, _)| (term, false)));
             (own, LogFactKind::Started)
-        } else if said == "Switching to leader" {
+        } else if message == "Switching to leader" {
             // A log that begins after the election does not say in which term it was.
             (own, LogFactKind::Role { role: ImportedRole::Leader, term: self.candidate_term.take()? })
-        } else if said == "Switching to follower" {
+        } else if message == "Switching to follower" {
             self.candidate_term = None;
             let (term, _) = self.reached.filter(|(_, is_current)| *is_current)?;
             (own, LogFactKind::Role { role: ImportedRole::Follower, term })
-        } else if said.starts_with("Sending out voteRequest") {
+        } else if message.starts_with("Sending out voteRequest") {
             let term = number("term")?;
             let index = number("lastIndex")?;
             (self.candidate_term, self.reached) = (Some(term), Some((term, true)));
@@ -120,43 +120,44 @@ impl NatsRaftGroup {
                 vote,
             ];
             return Some(stands.map(|what| (own, what)).into());
-        } else if said.starts_with("Received a voteRequest") {
+        } else if message.starts_with("Received a voteRequest") {
             let term = number("term")?;
-            let candidate = draft.server(field(said, "candidate")?);
+            let candidate = draft.server(field(message, "candidate")?);
             if self.asked.len() == REMEMBERED_MAX {
                 self.asked.clear();
             }
-            self.asked.insert(field(said, "reply")?.into(), (term, candidate));
+            self.asked.insert(field(message, "reply")?.into(), (term, candidate));
             return Some(Vec::new());
-        } else if said.starts_with("Sending a voteResponse") {
+        } else if message.starts_with("Sending a voteResponse") {
             // Use the request's term: in NATS 2.9 the response has the voter's term from before the vote.
-            let (term, candidate) = self.asked.remove(said.strip_suffix('"')?.rsplit('"').next()?)?;
-            match field(said, "granted")? {
+            let (term, candidate) = self.asked.remove(message.strip_suffix('"')?.rsplit('"').next()?)?;
+            match field(message, "granted")? {
                 "true" => (own, LogFactKind::Vote { term, candidate, logs: None }),
                 // A server that refuses may already be in a later term.
                 _ => (own, LogFactKind::Refused { term: number("term")?.max(term), candidate }),
             }
-        } else if said.starts_with("Received a voteResponse") {
+        } else if message.starts_with("Received a voteResponse") {
             // In NATS 2.9, a response does not show which election it belongs to.
-            if field(said, "empty").is_none() {
+            if field(message, "empty").is_none() {
                 draft.count_skipped(SkipReason::Answers);
                 return Some(Vec::new());
             }
             let term = number("term")?;
-            let voter = draft.server(field(said, "peer")?);
-            match field(said, "granted")? {
+            let voter = draft.server(field(message, "peer")?);
+            match field(message, "granted")? {
                 "true" => (voter, LogFactKind::Vote { term, candidate: own, logs: None }),
                 _ => (voter, LogFactKind::Refused { term, candidate: own }),
             }
-        } else if KnownElectionCause::of(said).is_some() {
-            (own, LogFactKind::Remark { text: said.into() })
-        } else if let Some([_, _, index]) = match_pattern(said, "Installing snapshot of {} bytes [{}:{}]") {
+        } else if KnownElectionCause::of(message).is_some() {
+            (own, LogFactKind::Remark { text: message.into() })
+        } else if let Some([_, _, index]) = match_pattern(message, "Installing snapshot of {} bytes [{}:{}]")
+        {
             // A snapshot covers only applied entries, so they are committed.
             (own, LogFactKind::Commit { index: index.parse().ok()? })
         } else {
             // A server that joins after an election casts no vote. These lines show that it is at least in this term.
-            let [term, _] = match_pattern(said, "AppendEntry did not match [{}:{}").or_else(|| {
-                match_pattern(said, "Stepping down from candidate, detected higher term: {} vs {}")
+            let [term, _] = match_pattern(message, "AppendEntry did not match [{}:{}").or_else(|| {
+                match_pattern(message, "Stepping down from candidate, detected higher term: {} vs {}")
             })?;
             let term =
                 term.parse().ok().filter(|term| self.reached.is_none_or(|(known, _)| *term >= known))?;

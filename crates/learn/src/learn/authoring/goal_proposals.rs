@@ -44,8 +44,8 @@ pub fn proposals(before: &Run, after: &Run) -> Vec<GoalProposal> {
 
     let came = held.iter().zip(watch.reached()).map(|(held, reached)| !held && *reached);
     let came: Vec<bool> = came.collect();
-    let news = found.into_iter().zip(came).filter(|(_, came)| *came);
-    news.map(|(proposal, _)| proposal).take(PROPOSALS_MAX).collect()
+    let newly_true = found.into_iter().zip(came).filter(|(_, came)| *came);
+    newly_true.map(|(proposal, _)| proposal).take(PROPOSALS_MAX).collect()
 }
 
 /// Facts about the states between the first and the last.
@@ -116,10 +116,10 @@ impl GoalProposer<'_> {
         let violated = |property: &Property| {
             self.after.violations().iter().any(|violation| violation.property == *property)
         };
-        let told = |property: Property| {
+        let propose = |property: Property| {
             (format!("violated({})", property.word()), say!("author-violated", property = property.name()))
         };
-        Property::ALL.into_iter().filter(violated).map(told).collect()
+        Property::ALL.into_iter().filter(violated).map(propose).collect()
     }
 
     /// Proposes the loss of the first entry that was in a log, and is in none now.
@@ -129,11 +129,11 @@ impl GoalProposer<'_> {
             logs().any(|log| *index <= log.base_index() || log.term_at(*index) == Some(*term))
         };
         let lost = self.play.entries.iter().find(|entry| !stands(entry));
-        let told = |(index, term): &(Index, Term)| {
+        let propose = |(index, term): &(Index, Term)| {
             let text = say!("author-lost", index = *index, term = *term);
             (format!("lost({index} of term {term})"), text)
         };
-        lost.map(told).into_iter().collect()
+        lost.map(propose).into_iter().collect()
     }
 
     fn leaders(&self) -> Vec<CandidateGoal> {
@@ -150,8 +150,8 @@ impl GoalProposer<'_> {
     fn committed(&self) -> Vec<CandidateGoal> {
         let servers = self.after.world().servers();
         let last = servers.iter().map(|server| server.node.commit()).max().unwrap_or_default();
-        let told = (format!("committed({last})"), say!("author-committed", index = last));
-        Some(told).filter(|_| last.0 > 0).into_iter().collect()
+        let proposal = (format!("committed({last})"), say!("author-committed", index = last));
+        Some(proposal).filter(|_| last.0 > 0).into_iter().collect()
     }
 
     fn equal(&self) -> Vec<CandidateGoal> {
@@ -207,11 +207,11 @@ impl GoalProposer<'_> {
             return Vec::new();
         };
         let (knows, voters) = (leader.node.id(), leader.node.configuration().all_voters());
-        let told = |server: ServerId| {
+        let propose = |server: ServerId| {
             let (goal, joined) = (format!("voter({knows}, {server})"), voters.contains(server));
             (if joined { goal } else { format!("not {goal}") }, say!("author-voter", server, joined))
         };
-        self.after.world().ids().map(told).collect()
+        self.after.world().ids().map(propose).collect()
     }
 
     /// Terms, votes, candidates, crashes, snapshots, and who can win.

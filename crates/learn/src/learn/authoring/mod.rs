@@ -166,9 +166,9 @@ impl LessonDraft {
     /// If a recording cannot be replayed.
     pub fn to_markdown(&self) -> Result<String, RecordingError> {
         let mut text = format!("# {}\nminutes: 5\n", line(&self.title));
-        let gestures = if self.challenge { self.solution_moves()? } else { 0 };
-        if gestures > 0 {
-            text.push_str(&format!("par: {gestures} or fewer\n"));
+        let moves = if self.challenge { self.solution_moves()? } else { 0 };
+        if moves > 0 {
+            text.push_str(&format!("par: {moves} or fewer\n"));
         }
 
         text.push('\n');

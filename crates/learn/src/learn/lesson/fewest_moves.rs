@@ -40,19 +40,19 @@ impl fmt::Display for FewestMoves {
 /// keep their line numbers. `None` if the script is not a solution.
 #[must_use]
 pub fn shorten(task: &LessonTask, solution: &LessonScript) -> Option<(FewestMoves, LessonScript)> {
-    let (mut gestures, mut best) = (task.play(solution)?, solution.clone());
+    let (mut moves, mut best) = (task.play(solution)?, solution.clone());
     loop {
         let before = best.moves.len();
         for length in (1..=REMOVED_MAX).rev() {
             for from in (0..best.moves.len()).rev() {
                 let Some(shorter) = without(task, &best, from, length) else { continue };
-                if let Some(fewer) = task.play(&shorter).filter(|fewer| *fewer <= gestures) {
-                    (gestures, best) = (fewer, shorter);
+                if let Some(fewer) = task.play(&shorter).filter(|fewer| *fewer <= moves) {
+                    (moves, best) = (fewer, shorter);
                 }
             }
         }
         if best.moves.len() == before {
-            return Some((FewestMoves { gestures, proven: false }, best));
+            return Some((FewestMoves { gestures: moves, proven: false }, best));
         }
     }
 }

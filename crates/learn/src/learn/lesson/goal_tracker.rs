@@ -142,8 +142,8 @@ impl GoalTracker {
         }
 
         let scene = (self.run.world(), self.run.checker());
-        for (n, lookout) in self.monitors.iter_mut().enumerate() {
-            self.holds[n] = lookout.observe(&scene);
+        for (n, monitor) in self.monitors.iter_mut().enumerate() {
+            self.holds[n] = monitor.observe(&scene);
             self.reached[n] |= self.holds[n] && events >= self.from;
         }
 

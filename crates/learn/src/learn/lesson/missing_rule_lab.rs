@@ -20,13 +20,13 @@ const MID_WRITE: [Rule; 4] = [
 ];
 
 /// Builds a lesson that starts in the initial state of `recording`, which violates `property` without
-/// `rules`. `story` describes the recording, and is the last hint. `par` is the fewest moves, if known.
+/// `rules`. `description` describes the recording, and is the last hint. `par` is the fewest moves, if known.
 #[must_use]
 pub fn experiment(
     recording: &Recording,
     rules: &[Rule],
     property: Property,
-    story: Option<LocalizedText>,
+    description: Option<LocalizedText>,
     par: Option<FewestMoves>,
 ) -> Lesson {
     let by_hand =
@@ -68,7 +68,7 @@ pub fn experiment(
         hints: [say!("lab-hint-section", count = rules.len(), sections = all(sections.iter().copied()))]
             .into_iter()
             .chain(rules.iter().map(|rule| say!("lab-hint-rule", off = rule.off())))
-            .chain(story)
+            .chain(description)
             .map(text)
             .collect(),
         ..LessonStep::begin(1)
@@ -100,6 +100,6 @@ fn damage(rules: &[Rule]) -> Option<(&'static str, &'static str)> {
     })
 }
 
-fn text(said: LocalizedText) -> Paragraph {
-    vec![InlineSpan::Plain(said.into())]
+fn text(text: LocalizedText) -> Paragraph {
+    vec![InlineSpan::Plain(text.into())]
 }

@@ -133,7 +133,7 @@ fn try_generate(state: String, dice: &mut PuzzleRng) -> Option<OrderingPuzzle> {
 }
 
 fn lesson(state: String) -> Lesson {
-    let prose = [say!("sort-about"), say!("sort-task")].map(|said| vec![InlineSpan::Plain(said.into())]);
+    let prose = [say!("sort-about"), say!("sort-task")].map(|text| vec![InlineSpan::Plain(text.into())]);
     let script = LessonScript { line: 1, moves: vec![(1, ScriptCommand::Manual(true))] };
     let opening =
         StartBlock { line: 1, setup: Setup::new(SERVERS, 1), start: StartState::State(state), script };

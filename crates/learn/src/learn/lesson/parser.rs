@@ -52,7 +52,7 @@ pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<L
     }
     let text = markdown::normalised(text);
     // Earlier versions took “Goal: …” for prose. Their lessons still open, and `judge` points at such paragraphs.
-    read(&text, true).or_else(|flaws| read(&text, false).map_err(|_| flaws))
+    read(&text, true).or_else(|errors| read(&text, false).map_err(|_| errors))
 }
 
 fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
@@ -73,7 +73,7 @@ fn read(text: &str, lenient: bool) -> Result<(Lesson, LessonPresentation), Vec<L
     };
 
     let lesson = parser.lesson();
-    sort_by_key(&mut parser.errors, |flaw| flaw.line);
+    sort_by_key(&mut parser.errors, |error| error.line);
     if !parser.errors.is_empty() {
         return Err(parser.errors);
     }

@@ -63,8 +63,8 @@ fn answer_to(question: questions::RunQuestion) -> Box<dyn Fn(&Run) -> String> {
 fn last_receipt(server: ServerId) -> Box<dyn Fn(&Run) -> String> {
     Box::new(move |run| {
         let decided = run.events().iter().rev().find(|it| it.server == Some(server) && !it.guards.is_empty());
-        let told = decided.map(|event| sentence(event, TraceContext::of(run)).text);
-        told.map(|text| format!("{text}{}", say!("full-stop"))).unwrap_or_default()
+        let explanation = decided.map(|event| sentence(event, TraceContext::of(run)).text);
+        explanation.map(|text| format!("{text}{}", say!("full-stop"))).unwrap_or_default()
     })
 }
 

@@ -281,9 +281,9 @@ fn first_in_flight(run: &Run, from: Endpoint, to: Endpoint, held: bool) -> Resul
 }
 
 fn wait_for(run: &mut Run, goal: &Goal) -> Result<(), LocalizedText> {
-    let mut lookout = GoalMonitor::new(goal.clone());
+    let mut monitor = GoalMonitor::new(goal.clone());
     let (until_us, events) = (run.world().now_us() + WAIT_US_MAX, run.world().events() + EVENTS_MAX);
-    while !lookout.observe(&(run.world(), run.checker())) {
+    while !monitor.observe(&(run.world(), run.checker())) {
         let next_us = run.next_us().filter(|next_us| *next_us <= until_us);
         if next_us.is_none() || run.world().events() > events {
             return Err(say!("lesson-never", goal = goal.to_string()));

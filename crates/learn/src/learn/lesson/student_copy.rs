@@ -24,7 +24,7 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<LessonError>> {
     let mut lines: Vec<Option<String>> = text.lines().map(|line| Some(line.into())).collect();
     let ends = lesson.steps.iter().skip(1).map(|next| next.line).chain([lines.len() + 1]);
     for ((step, shown), end) in lesson.steps.iter().zip(&presentation.steps).zip(ends.collect::<Vec<_>>()) {
-        remove_explanation(step, end, &mut lines).map_err(|flaw| vec![flaw])?;
+        remove_explanation(step, end, &mut lines).map_err(|error| vec![error])?;
         remove_answers(step, end, &mut lines);
         let scripts = step.question.iter().flat_map(|it| &it.then).chain(&step.solutions).map(|it| it.line);
         let own_block = shown.measure.as_ref().map(|it| it.block.0).filter(|line| *line >= step.line);
@@ -52,8 +52,8 @@ pub fn without_solutions(text: &str) -> Result<String, Vec<LessonError>> {
     Ok(copy)
 }
 
-fn fail_if_any(flaws: Vec<LessonError>) -> Result<(), Vec<LessonError>> {
-    if flaws.is_empty() { Ok(()) } else { Err(flaws) }
+fn fail_if_any(errors: Vec<LessonError>) -> Result<(), Vec<LessonError>> {
+    if errors.is_empty() { Ok(()) } else { Err(errors) }
 }
 
 /// Returns the fenced block that starts at the first line.

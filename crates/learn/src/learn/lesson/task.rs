@@ -132,8 +132,8 @@ impl LessonTask {
     /// conditions.
     #[must_use]
     pub fn score(&self, run: &Run) -> Option<u32> {
-        let (gestures, run) = (self.count_moves(&self.begun, run)?, run.recording());
+        let (moves, run) = (self.count_moves(&self.begun, run)?, run.recording());
         (self.begins(&run) && self.disqualification(&run).is_none() && !self.succeeds_with_rules_on(&run))
-            .then_some(gestures)
+            .then_some(moves)
     }
 }

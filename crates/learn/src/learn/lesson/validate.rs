@@ -43,15 +43,16 @@ pub fn judge_presented(lesson: &Lesson, presentation: &LessonPresentation) -> Ve
 /// Validates everything except the experiments, which can take seconds.
 pub(super) fn validate_runs(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
     let steps = 0..lesson.steps.len().min(presentation.steps.len());
-    let mut flaws = presentation.doubtful_lines();
-    for flaw in steps.flat_map(|at| validate_step(lesson, presentation, at).unwrap_or_else(|flaw| vec![flaw]))
+    let mut errors = presentation.doubtful_lines();
+    for error in
+        steps.flat_map(|at| validate_step(lesson, presentation, at).unwrap_or_else(|error| vec![error]))
     {
         // Every step that goes on from a faulty block fails in the same way.
-        if !flaws.contains(&flaw) {
-            flaws.push(flaw);
+        if !errors.contains(&error) {
+            errors.push(error);
         }
     }
-    flaws
+    errors
 }
 
 impl LessonPresentation {
@@ -69,45 +70,48 @@ fn validate_step(
 ) -> Result<Vec<LessonError>, LessonError> {
     let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
     let mut run = lesson.opening(at)?;
-    let mut flaws = Vec::new();
+    let mut errors = Vec::new();
     let from = run.world().events();
     step.play_predicted_event(&mut run)?;
     if presentation.is_assignment {
-        return Ok(flaws);
+        return Ok(errors);
     }
 
-    flaws.extend(validate_rule(step, &run, from));
-    flaws.extend(validate_question(lesson, presentation, at, &run));
+    errors.extend(validate_rule(step, &run, from));
+    errors.extend(validate_question(lesson, presentation, at, &run));
     if shown.measure.is_some() {
-        return Ok(flaws);
+        return Ok(errors);
     }
 
     let mut early = track_goals(step, &run);
     early.follow(&run, u64::MAX);
     for (goal, _) in step.goals.iter().zip(early.holds()).filter(|(_, holds)| **holds) {
-        flaws.push(LessonError { line: goal.line, what: say!("lesson-goal-from-the-start") });
+        errors.push(LessonError { line: goal.line, what: say!("lesson-goal-from-the-start") });
     }
 
     for (n, solution) in step.solutions.iter().enumerate() {
-        let ScriptOutcome { goals, wrong, gestures, is_done } = play(step, shown, &run, solution)?;
+        let ScriptOutcome { goals, wrong, moves, is_done } = play(step, shown, &run, solution)?;
         if shown.plays {
             continue;
         }
-        validate_tools(step, solution, &mut flaws);
+        validate_tools(step, solution, &mut errors);
         if !is_done && goals.iter().all(|reached| *reached) {
-            flaws.push(LessonError { line: solution.line, what: say!("lesson-goals-apart") });
+            errors.push(LessonError { line: solution.line, what: say!("lesson-goals-apart") });
         }
-        if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != gestures) {
-            flaws.push(LessonError { line: solution.line, what: say!("lesson-not-par", gestures, par) });
+        if let Some(par) = lesson.par.map(|par| par.gestures).filter(|par| n == 0 && *par != moves) {
+            errors.push(LessonError {
+                line: solution.line,
+                what: say!("lesson-not-par", gestures = moves, par),
+            });
         }
 
         let missed = step.goals.iter().zip(&goals).filter(|(_, reached)| !**reached);
-        flaws.extend(missed.map(|(goal, _)| LessonError {
+        errors.extend(missed.map(|(goal, _)| LessonError {
             line: solution.line,
             what: say!("lesson-goal-missed", goal = goal.goal.to_string(), line = goal.line.to_string()),
         }));
         let taken = step.wrong.iter().zip(&wrong).filter(|(_, hit)| **hit);
-        flaws.extend(taken.map(|(wrong, _)| LessonError {
+        errors.extend(taken.map(|(wrong, _)| LessonError {
             line: wrong.line,
             what: say!("lesson-solution-called-wrong", line = solution.line.to_string()),
         }));
@@ -117,15 +121,15 @@ fn validate_step(
     for way in &step.wrong_ways {
         let ScriptOutcome { wrong, is_done, .. } = play(step, shown, &run, way)?;
         if is_done {
-            flaws.push(LessonError { line: way.line, what: say!("lesson-wrong-way-leads-there") });
+            errors.push(LessonError { line: way.line, what: say!("lesson-wrong-way-leads-there") });
         }
         hit.iter_mut().zip(wrong).for_each(|(hit, now)| *hit |= now);
     }
     let never = step.wrong.iter().zip(&hit).filter(|(_, hit)| !**hit);
-    flaws.extend(
+    errors.extend(
         never.map(|(wrong, _)| LessonError { line: wrong.line, what: say!("lesson-reply-never-given") }),
     );
-    Ok(flaws)
+    Ok(errors)
 }
 
 /// Returns a tracker for the step's goals, followed by its `wrong:` conditions.
@@ -138,7 +142,7 @@ struct ScriptOutcome {
     /// Which goals were reached, and which `wrong:` conditions held.
     goals: Vec<bool>,
     wrong: Vec<bool>,
-    gestures: u32,
+    moves: u32,
     is_done: bool,
 }
 
@@ -158,7 +162,7 @@ fn play(
     Ok(ScriptOutcome {
         goals: goals.to_vec(),
         wrong: wrong.to_vec(),
-        gestures: attempt.watch().moves(),
+        moves: attempt.watch().moves(),
         is_done,
     })
 }
@@ -201,13 +205,13 @@ fn validate_rule(step: &LessonStep, run: &Run, from: u64) -> Option<LessonError>
 }
 
 /// Checks that a solution uses only tools that the step offers.
-fn validate_tools(step: &LessonStep, solution: &LessonScript, flaws: &mut Vec<LessonError>) {
+fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<LessonError>) {
     let Some(tools) = &step.tools else { return };
     for (line, one) in &solution.moves {
         let acts: Vec<&str> = tools_for_command(one.word()).collect();
         if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
             let what = say!("lesson-tool-missing", command = one.word(), tools = all(acts));
-            flaws.push(LessonError { line: *line, what });
+            errors.push(LessonError { line: *line, what });
         }
     }
 }
@@ -220,8 +224,8 @@ fn validate_experiments(lesson: &Lesson, presentation: &super::LessonPresentatio
             measure if presentation.is_assignment => measure.experiment().err(),
             measure => measure.validate(step, &mut cache).err(),
         };
-    let mut flaws: Vec<LessonError> =
+    let mut errors: Vec<LessonError> =
         lesson.steps.iter().zip(&presentation.steps).filter_map(judge).collect();
-    flaws.dedup();
-    flaws
+    errors.dedup();
+    errors
 }

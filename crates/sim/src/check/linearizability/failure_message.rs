@@ -24,7 +24,7 @@ pub(super) fn reason(
     nowhere: &[&HistoryOperation],
     impossible: bool,
 ) -> (NonLinearizableReason, Vec<HistoryOperation>) {
-    let brief = |text: String| shortened_to(QUOTE_MAX, text).into();
+    let shorten = |text: String| shortened_to(QUOTE_MAX, text).into();
     let stuck = nowhere.first().copied();
     let (wrote, value) = if impossible {
         let seen = match stuck.and_then(|stuck| stuck.done.as_ref()).map(|done| &done.answer) {
@@ -33,32 +33,32 @@ pub(super) fn reason(
             }
             _ => None,
         };
-        (None, seen.map(brief))
+        (None, seen.map(shorten))
     } else {
         let (wrote, state) = replayed(order);
-        (wrote, state.map(|text| brief(text.to_string())))
+        (wrote, state.map(|text| shorten(text.to_string())))
     };
 
     let operations = wrote.into_iter().chain(stuck).cloned().collect();
     (NonLinearizableReason { value: sequential_model::describe_value(&value), impossible }, operations)
 }
 
-/// Formats the reason as a sentence, using `told` to describe each operation.
+/// Formats the reason as a sentence, using `describe` to describe each operation.
 pub(super) fn sentence(
     key: &str,
     operations: &[HistoryOperation],
     reason: &NonLinearizableReason,
-    told: &dyn Fn(&HistoryOperation) -> String,
+    describe: &dyn Fn(&HistoryOperation) -> String,
 ) -> String {
     let key = shortened_to(QUOTE_MAX, key.into());
     let value = reason.value.clone();
     let (before, stuck) = match operations {
         [] => return String::new(),
         [stuck] => (None, stuck),
-        [wrote, stuck, ..] => (Some(told(wrote)), stuck),
+        [wrote, stuck, ..] => (Some(describe(wrote)), stuck),
     };
 
-    let operation = told(stuck);
+    let operation = describe(stuck);
     let sentence = match before {
         _ if reason.impossible => say!("property-value-impossible", operation, key, value),
         Some(before) => say!("property-no-place-after", operation, key, before, value),

@@ -65,10 +65,10 @@ pub struct LinearizabilityFailure {
 }
 
 impl LinearizabilityFailure {
-    /// The same sentence with other names for the clients: `told` describes each operation.
+    /// The same sentence with other names for the clients: `describe` describes each operation.
     #[must_use]
-    pub fn sentence_with(&self, told: &dyn Fn(&HistoryOperation) -> String) -> String {
-        failure_message::sentence(&self.key, &self.operations, &self.reason, told)
+    pub fn sentence_with(&self, describe: &dyn Fn(&HistoryOperation) -> String) -> String {
+        failure_message::sentence(&self.key, &self.operations, &self.reason, describe)
     }
 }
 

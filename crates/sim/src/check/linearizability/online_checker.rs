@@ -170,9 +170,10 @@ impl OnlineLinearizabilityChecker {
 fn finding(
     InconsistentResponse { sentence, asked, answered, could_be, by }: InconsistentResponse,
 ) -> PropertyFinding {
-    let told = answered.map_or_else(|| say!("property-failed").into(), |output| TextArgument::from(&output));
+    let returned =
+        answered.map_or_else(|| say!("property-failed").into(), |output| TextArgument::from(&output));
     let reply = say!("property-fact-reply", client = format!("C{}", asked.client), op = &asked.op);
-    let finding = PropertyFinding::new([], sentence).value(reply, told);
+    let finding = PropertyFinding::new([], sentence).value(reply, returned);
     let name = say!("property-fact-could-be", key = asked.key_label());
     let events = by.iter().map(|wrote| wrote.event).chain([asked.event]);
     could_be.into_iter().fold(finding, |finding, state| finding.value(name.clone(), state)).caused_by(events)

@@ -171,11 +171,13 @@ fn observed_values<'a>(operations: &[&'a HistoryOperation]) -> Vec<&'a [u8]> {
         Op::Cas { expect, .. } => expect.as_deref(),
         _ => None,
     });
-    let told = operations.iter().filter_map(|operation| match &operation.done.as_ref()?.answer {
-        OperationResult::Output(KvOutput::Value(told) | KvOutput::Cas { was: told, .. }) => told.as_deref(),
+    let returned = operations.iter().filter_map(|operation| match &operation.done.as_ref()?.answer {
+        OperationResult::Output(KvOutput::Value(returned) | KvOutput::Cas { was: returned, .. }) => {
+            returned.as_deref()
+        }
         _ => None,
     });
-    expected.chain(told).map(str::as_bytes).collect()
+    expected.chain(returned).map(str::as_bytes).collect()
 }
 
 fn effect<'a>(op: &'a Op, texts: &mut ValueInterner<'a>) -> OperationEffect<'a> {
@@ -203,9 +205,10 @@ fn effect_and_precondition<'a>(
         (OperationEffect::Write(_) | OperationEffect::Append(_), OperationResult::Output(KvOutput::Done)) => {
             (effect, OperationPrecondition::Anything)
         }
-        (OperationEffect::Read, OperationResult::Output(KvOutput::Value(told))) => {
-            (OperationEffect::Read, OperationPrecondition::Exactly(texts.intern_optional(told.as_deref())))
-        }
+        (OperationEffect::Read, OperationResult::Output(KvOutput::Value(returned))) => (
+            OperationEffect::Read,
+            OperationPrecondition::Exactly(texts.intern_optional(returned.as_deref())),
+        ),
         (OperationEffect::Swap(expect, _), OperationResult::Mismatch) => {
             (OperationEffect::Read, OperationPrecondition::Not(expect))
         }
@@ -220,10 +223,10 @@ fn effect_and_precondition<'a>(
                 _ => impossible,
             }
         }
-        (OperationEffect::Increment, OperationResult::Output(KvOutput::Value(Some(told)))) => {
-            match told.parse::<i64>() {
-                Ok(number) if number.to_string() == *told => (
-                    OperationEffect::Write(texts.intern(told.as_bytes())),
+        (OperationEffect::Increment, OperationResult::Output(KvOutput::Value(Some(returned)))) => {
+            match returned.parse::<i64>() {
+                Ok(number) if number.to_string() == *returned => (
+                    OperationEffect::Write(texts.intern(returned.as_bytes())),
                     OperationPrecondition::Number(number.wrapping_sub(1)),
                 ),
                 _ => impossible,

@@ -103,14 +103,14 @@ impl LivenessSample {
 fn leader<'a>(
     world: &'a World,
     lines: &ConnectivityGraph,
-    promise: Option<HealthyMajority>,
+    healthy: Option<HealthyMajority>,
 ) -> Option<&'a Server> {
     let leads = |server: &&Server| {
         server.is_active()
             && server.node.is_leader()
             && quorum::is_quorum(server.node.configuration(), following(world, lines, server))
     };
-    let member = |id| promise.is_some_and(|promise| promise.majority.contains(id));
+    let member = |id| healthy.is_some_and(|healthy| healthy.majority.contains(id));
     world.servers().iter().filter(leads).max_by_key(|s| (member(s.node.id()), s.node.term()))
 }
 
@@ -122,9 +122,9 @@ impl LivenessChecker {
     }
 
     /// Returns the state before the first sample.
-    fn waiting(promise: Option<HealthyMajority>, since_us: u64, judged: u64) -> LivenessChecker {
+    fn waiting(healthy: Option<HealthyMajority>, since_us: u64, judged: u64) -> LivenessChecker {
         LivenessChecker {
-            healthy_majority: promise,
+            healthy_majority: healthy,
             since_us,
             next_us: u64::MAX,
             samples: 0,
@@ -137,16 +137,16 @@ impl LivenessChecker {
     }
 
     /// Restarts the time allowed for electing a leader.
-    fn restart(&mut self, world: &World, promise: Option<HealthyMajority>) {
+    fn restart(&mut self, world: &World, healthy: Option<HealthyMajority>) {
         // Manual mode has no deadlines, and the action that leaves it restarts the wait.
         let since_us = if world.is_manual() { world.now_us() } else { pending_work_end_us(world) };
-        *self = LivenessChecker::waiting(promise, since_us, self.judged);
+        *self = LivenessChecker::waiting(healthy, since_us, self.judged);
         self.schedule_sample(world, since_us);
     }
 
     fn schedule_sample(&mut self, world: &World, now_us: u64) {
         let within_us =
-            self.healthy_majority.map_or_else(|| default_bound_us(world), |promise| promise.bounds.leader_us);
+            self.healthy_majority.map_or_else(|| default_bound_us(world), |healthy| healthy.bounds.leader_us);
         self.next_us = if world.is_manual() {
             u64::MAX
         } else {
@@ -157,7 +157,7 @@ impl LivenessChecker {
     /// Returns the servers that must elect a leader, as of the last sample.
     pub(super) fn majority(&self) -> Option<ServerSet> {
         let undisturbed = self.samples == 0 || self.undisturbed > 0;
-        self.healthy_majority.filter(|_| undisturbed).map(|promise| promise.majority)
+        self.healthy_majority.filter(|_| undisturbed).map(|healthy| healthy.majority)
     }
 
     /// Returns the number of samples at which a leader was required.
@@ -175,10 +175,10 @@ impl LivenessChecker {
     }
 
     fn take_sample(&mut self, world: &World) -> Option<PropertyFinding> {
-        let promise = HealthyMajority::find(world, self.healthy_majority);
-        if promise != self.healthy_majority {
+        let healthy = HealthyMajority::find(world, self.healthy_majority);
+        if healthy != self.healthy_majority {
             // The configuration has changed, so start over.
-            self.restart(world, promise);
+            self.restart(world, healthy);
             return None;
         }
 
@@ -186,7 +186,7 @@ impl LivenessChecker {
         self.samples += 1;
 
         let lines = &ConnectivityGraph::of(world);
-        let leads = leader(world, lines, promise);
+        let leads = leader(world, lines, healthy);
         let before = self.last.take();
         let seen = LivenessSample::now(world, lines, leads, before.as_ref());
         self.last = Some(seen.clone());
@@ -199,7 +199,7 @@ impl LivenessChecker {
             Some((leader, court)) => check_followers_commit(&mut self.due, world, leader, court)
                 .or_else(|| check_clients_answered(world, leader, court, &seen)),
             None if stays.is_none() && self.leaderless >= LEADERLESS_SAMPLES_MIN => {
-                self.no_leader_finding(promise?, &before, &seen)
+                self.no_leader_finding(healthy?, &before, &seen)
             }
             None => None,
         }
@@ -211,8 +211,8 @@ impl LivenessChecker {
         self.undisturbed += 1;
         self.leaderless = if led { 0 } else { self.leaderless + 1 };
 
-        let disturbed = |promise: HealthyMajority| {
-            before.is_some_and(|before| promise.is_disturbed(world, &before.terms))
+        let disturbed = |healthy: HealthyMajority| {
+            before.is_some_and(|before| healthy.is_disturbed(world, &before.terms))
         };
         if self.healthy_majority.is_none_or(disturbed) {
             (self.since_us, self.undisturbed, self.leaderless) = (world.now_us(), 0, 0);
@@ -223,7 +223,7 @@ impl LivenessChecker {
     /// Reports that the majority has no stable leader, if it has been undisturbed for long enough.
     fn no_leader_finding(
         &self,
-        promise: HealthyMajority,
+        healthy: HealthyMajority,
         before: &LivenessSample,
         now: &LivenessSample,
     ) -> Option<PropertyFinding> {
@@ -231,7 +231,7 @@ impl LivenessChecker {
             return None;
         }
 
-        let able = promise.majority;
+        let able = healthy.majority;
         let most =
             |seen: &LivenessSample| able.iter().map(|id| seen.terms[id.slot()]).max().unwrap_or_default();
         let (was, is) = (most(before), most(now));
@@ -329,11 +329,11 @@ mod tests {
     #[test]
     fn a_member_that_does_not_come_to_commit_what_the_leader_has_is_noticed() {
         let found = found(SimOptions::default(), 15_000);
-        let told = "the leader S1 had entries up to 2 in its log";
+        let expected = "the leader S1 had entries up to 2 in its log";
         assert!(
             found
                 .iter()
-                .any(|found| found.contains(told) && found.contains("committed entries only up to 1"))
+                .any(|found| found.contains(expected) && found.contains("committed entries only up to 1"))
         );
     }
 
@@ -343,9 +343,9 @@ mod tests {
         let link = crate::sim::LinkOptions { latency: near, ..Default::default() };
         let options =
             SimOptions { link, client_timeout_us: 10_000, client_attempts: 10_000, ..SimOptions::default() };
-        let told = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has led a majority";
+        let expected = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has led a majority";
         // An answer takes two seconds and more.
-        assert!(found(options.clone(), 1_000_000).iter().any(|found| found.contains(told)));
-        assert!(!found(options, 1000).iter().any(|found| found.contains(told)));
+        assert!(found(options.clone(), 1_000_000).iter().any(|found| found.contains(expected)));
+        assert!(!found(options, 1000).iter().any(|found| found.contains(expected)));
     }
 }

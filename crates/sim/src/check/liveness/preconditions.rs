@@ -96,14 +96,14 @@ impl HealthyMajority {
             return None;
         }
 
-        let promise = lines.find_in_cliques(least, |set| {
+        let healthy = lines.find_in_cliques(least, |set| {
             // Cheap test first: most cliques are not a majority even of their own configurations.
             known
                 .are_enough(set, set)
                 .then(|| HealthyMajority::from_clique(set, &lines, &known, world))
                 .flatten()
         })?;
-        (!promise.hasty || before == Some(promise) || promise.has_stable_leader(world)).then_some(promise)
+        (!healthy.hasty || before == Some(healthy) || healthy.has_stable_leader(world)).then_some(healthy)
     }
 
     fn from_clique(

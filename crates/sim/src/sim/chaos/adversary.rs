@@ -269,8 +269,8 @@ impl Adversary {
     /// that they miss the election.
     fn voters(&mut self, world: &World, candidate: &Node) -> ServerSet {
         let end = |node: &Node| (node.log().last_term(), node.log().last_index());
-        let told = self.rng.one_in(4);
-        let agrees = |node: &&Node| end(node) <= end(candidate) && (told || !node.is_leader());
+        let includes_leaders = self.rng.one_in(4);
+        let agrees = |node: &&Node| end(node) <= end(candidate) && (includes_leaders || !node.is_leader());
         let up = world.servers().iter().filter(|server| server.is_active()).map(|server| &server.node);
         up.filter(agrees).map(Node::id).filter(|&id| id != candidate.id()).collect()
     }

@@ -108,9 +108,9 @@ impl World {
         self.clients[slot].tick_us = (every_us > 0).then(|| self.now_us + every_us);
 
         if self.clients[slot].call.is_none() {
-            let wish = self.background_request(slot);
+            let request = self.background_request(slot);
             let client = &mut self.clients[slot];
-            client.queue.push_back(wish);
+            client.queue.push_back(request);
             client.begin(self.now_us, draft.id);
             self.send_request(slot, &mut draft);
         }

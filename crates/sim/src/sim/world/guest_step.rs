@@ -14,8 +14,8 @@ use std::sync::Arc;
 impl World {
     /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
     #[doc(hidden)]
-    pub fn attach_guests(&mut self, seats: ServerSet, guests: Arc<dyn GuestDriver>) {
-        self.guest_ids = seats;
+    pub fn attach_guests(&mut self, guest_ids: ServerSet, guests: Arc<dyn GuestDriver>) {
+        self.guest_ids = guest_ids;
         self.guests = Some(guests);
     }
 

@@ -27,7 +27,7 @@ pub fn run_shard(
     arguments: &TestArgs,
     digest: Digest,
     length_us: u64,
-    storm: FaultRunFn,
+    test_fault_run: FaultRunFn,
     seeds: &Range<u64>,
     folder: &Path,
 ) -> CliResult {
@@ -63,14 +63,14 @@ pub fn run_shard(
         for_seeds(
             left,
             thread_count(arguments.threads),
-            |seed| storm(seed, false),
+            |seed| test_fault_run(seed, false),
             |seed, outcome| {
                 // `merge` can't run the user's server, so the first failure of each check is shrunk here.
                 let is_known = |check: &str| {
                     writer.shard.sums.finds.iter().any(|find| find.what == FindingCause::Guest(check.into()))
                 };
                 let outcome = outcome.and_then(|outcome| match &outcome.failure {
-                    Some(failure) if !is_known(&failure.verdict.check) => storm(seed, true),
+                    Some(failure) if !is_known(&failure.verdict.check) => test_fault_run(seed, true),
                     _ => Ok(outcome),
                 });
                 // Ctrl-C kills the server under test, which must not count as its failure.

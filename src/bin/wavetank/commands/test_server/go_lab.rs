@@ -71,8 +71,9 @@ pub fn test(arguments: &TestArgs, folder: &Path) -> CliResult {
         return test_parts(arguments, folder, &suite, last);
     };
     let digest = suite.digest(last).map_err(CliError::Message)?;
-    let storm = |seed: u64, shrinks| Ok(suite.test(last, seed..seed + 1, shrinks, &mut |_| true)?.outcome);
-    campaign::run_shard(arguments, digest, LabTestSuite::FAULTS_DURATION_US, &storm, seeds, shards)
+    let test_fault_run =
+        |seed: u64, shrinks| Ok(suite.test(last, seed..seed + 1, shrinks, &mut |_| true)?.outcome);
+    campaign::run_shard(arguments, digest, LabTestSuite::FAULTS_DURATION_US, &test_fault_run, seeds, shards)
 }
 
 const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapshot), or ApplyMsg its fields SnapshotValid, \
@@ -80,18 +81,22 @@ const NO_SNAPSHOTS: &str = "the solution lacks the method Snapshot(index, snapsh
 
 fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: LabPart) -> CliResult {
     let first = u64::from(arguments.seed) * LabTestSuite::FAULT_RUNS;
-    let storms =
-        arguments.lab.storm.map_or(first..first + LabTestSuite::FAULT_RUNS, |storm| storm..storm + 1);
+    let run_numbers = arguments
+        .lab
+        .storm
+        .map_or(first..first + LabTestSuite::FAULT_RUNS, |run_number| run_number..run_number + 1);
     let is_wanted = |part: &LabPart| *part == last || *part < last && arguments.lab.storm.is_none();
-    let (mut results, mut told): (Vec<TestStageResult>, _) = (Vec::new(), None);
+    let (mut results, mut last_reason): (Vec<TestStageResult>, _) = (Vec::new(), None);
 
     for part in LabPart::ALL.into_iter().filter(is_wanted) {
         let is_first_failure = results.iter().all(|done| done.status == TestStageStatus::Passed);
         let mut result = TestStageResult::new(part as u8, format!("Part {part:?}"));
         if is_first_failure || arguments.keep_going {
             let mut progress = ProgressLine::new();
-            let tested = suite.test(part, storms.clone(), true, &mut |done| {
-                progress.show(|| format!("Part {part:?}: {done} of {} storms", storms.end - storms.start));
+            let tested = suite.test(part, run_numbers.clone(), true, &mut |done| {
+                progress.show(|| {
+                    format!("Part {part:?}: {done} of {} storms", run_numbers.end - run_numbers.start)
+                });
                 !interrupt::is_requested()
             });
             drop(progress);
@@ -99,15 +104,15 @@ fn test_parts(arguments: &TestArgs, folder: &Path, suite: &LabTestSuite, last: L
                 return Err(CliError::Interrupted(format!("stopped in part {part:?}.")));
             }
 
-            let LabTestOutcome { outcome, storm, judged, obstacle, .. } =
+            let LabTestOutcome { outcome, storm: run_number, judged, obstacle, .. } =
                 tested.map_err(CliError::Message)?;
-            let repeat = write_repeat(arguments, folder, part, storm.unwrap_or_default());
+            let repeat = write_repeat(arguments, folder, part, run_number.unwrap_or_default());
             result.conclude(outcome, repeat, arguments, is_first_failure);
             result.lab = Some(StepCheckCoverage { judged_storms: judged, obstacle });
             if !arguments.json {
                 let head = format!("{} ({})", result.name, part.task());
                 let mut text = result.format_text(&head, "", &results, arguments.keep_going);
-                text.push_str(&explain_obstacle(&result, part, &mut told));
+                text.push_str(&explain_obstacle(&result, part, &mut last_reason));
                 arguments.print(&text)?;
             }
         }
@@ -130,19 +135,19 @@ pub struct StepCheckCoverage {
     obstacle: Option<String>,
 }
 
-/// Explains why a part was tested only as a black box, unless `told` already holds the same reason.
-fn explain_obstacle(result: &TestStageResult, part: LabPart, told: &mut Option<String>) -> String {
+/// Explains why a part was tested only as a black box, unless `last_reason` already holds the same reason.
+fn explain_obstacle(result: &TestStageResult, part: LabPart, last_reason: &mut Option<String>) -> String {
     let Some(StepCheckCoverage { judged_storms, obstacle: Some(why) }) = &result.lab else {
         return String::new();
     };
-    if part == LabPart::D || told.replace(why.clone()).as_ref() == Some(why) {
+    if part == LabPart::D || last_reason.replace(why.clone()).as_ref() == Some(why) {
         return String::new();
     }
-    let storms = if *judged_storms == 0 { "It is" } else { "In some storms it is" };
-    format!("  {storms} tested only as a black box, because {why}.\n")
+    let subject = if *judged_storms == 0 { "It is" } else { "In some storms it is" };
+    format!("  {subject} tested only as a black box, because {why}.\n")
 }
 
-fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, storm: u64) -> String {
+fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, run_number: u64) -> String {
     let fields: String = arguments
         .lab
         .field
@@ -151,7 +156,7 @@ fn write_repeat(arguments: &TestArgs, folder: &Path, part: LabPart, storm: u64) 
         .collect();
     let folder = quote_for_shell(&folder.to_string_lossy());
     format!(
-        "wavetank test --lab {folder} --part {part:?} --storm {storm}{fields}{}",
+        "wavetank test --lab {folder} --part {part:?} --storm {run_number}{fields}{}",
         arguments.write_step_limit()
     )
 }

@@ -44,18 +44,18 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
     let world = run.world();
     let server = world.server(id)?;
     let node = &server.node;
-    let brief = server.summary();
+    let summary = server.summary();
     let some = |id: Option<ServerId>| id.map_or_else(|| say!("panel-none").into(), TextArgument::from);
 
     let mut lines: Vec<LabelledValue> = vec![line(say!("panel-line-state"), state_label(world, server))];
     let (mut kept, mut memory): (Vec<LabelledValue>, Vec<LabelledValue>) = (Vec::new(), Vec::new());
     if world.is_black_box() {
-        lines.extend(server.up.then(|| line(say!("panel-line-term"), brief.term)));
-        lines.push(line(say!("panel-table-applied"), brief.applied));
+        lines.extend(server.up.then(|| line(say!("panel-line-term"), summary.term)));
+        lines.push(line(say!("panel-table-applied"), summary.applied));
         lines.push(line("votedFor, log, commitIndex", say!("panel-black-box")));
     } else if !server.retired {
         // A retired server has lost its disk, and has no state to show.
-        lines.push(line(say!("panel-line-believed"), some(brief.leader)));
+        lines.push(line(say!("panel-line-believed"), some(summary.leader)));
         lines.extend(timer_lines(run, server));
 
         let disk = &server.disk.durable;
@@ -64,15 +64,15 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
             let same = disk == memory || !server.up;
             if same { disk } else { say!("panel-on-disk", disk, memory).into() }
         };
-        kept.push(line("currentTerm", both(disk.hard.term.into(), brief.term.into())));
-        kept.push(line("votedFor", both(some(disk.hard.voted_for), some(brief.voted_for))));
+        kept.push(line("currentTerm", both(disk.hard.term.into(), summary.term.into())));
+        kept.push(line("votedFor", both(some(disk.hard.voted_for), some(summary.voted_for))));
         let on_disk = end(disk.log.last_index(), disk.log.last_term());
-        kept.push(line(say!("panel-line-last"), both(on_disk, end(brief.last_index, brief.last_term))));
+        kept.push(line(say!("panel-line-last"), both(on_disk, end(summary.last_index, summary.last_term))));
         kept.extend(snapshot_line(server));
 
         if server.up {
-            memory.push(line("commitIndex", brief.commit));
-            memory.push(line("lastApplied", brief.applied));
+            memory.push(line("commitIndex", summary.commit));
+            memory.push(line("lastApplied", summary.applied));
             memory.extend(leader_lines(server));
             memory.extend(membership_lines(server));
             memory.extend(machine_lines(server));
@@ -108,7 +108,7 @@ pub fn server_view_in(run: &Run, id: ServerId) -> Option<ServerDetailsView> {
         peers: peers.collect(),
         disk: DiskSettingsView::of(world, server),
         store: server.store.iter().map(|(k, v)| (clip(k, 24), clip(v, 48))).take(12).collect(),
-        leads: server.up && brief.role == RoleName::Leader,
+        leads: server.up && summary.role == RoleName::Leader,
     })
 }
 
