@@ -56,6 +56,10 @@ fn explain_forbidden_import(module: &[String], path: &[String]) -> Option<String
         // The parent's own file is above all of its layers.
         let own = module.strip_prefix(&prefix[..])?.first()?;
         let name = path.strip_prefix(&prefix[..])?.first().map_or("*", String::as_str);
+        // `compat` has the old names of all layers, and each layer re-exports its share.
+        if own == "compat" || name == "compat" {
+            return None;
+        }
         let height = |layer: &str| layers.split(' ').position(|other| other == layer);
         match (height(own), height(name)) {
             (None, _) => Some(format!("`{own}` is no layer of `{parent}`: add it to xtask/src/layers.rs.")),
@@ -119,6 +123,8 @@ mod tests {
             ("kv/mod.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
             // The crate's root may import every layer, and a new folder must be added to the list of layers.
             ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
+            ("compat.rs", "pub use crate::timeline::Run as Old;", 0),
+            ("kv/mod.rs", "pub use crate::compat::kv::*;", 0),
             ("attic/mod.rs", "use crate::raft::Node;", 1),
         ];
         for (path, source, expected) in cases {

@@ -1,9 +1,11 @@
 //! Divides the picture's area between the cluster view, the logs, and the band of decisions below them. Sizes
 //! are in CSS pixels.
 
-use super::geometry::{ClusterLayout, LogRowSize, PixelSize, ROWS_HEAD, TITLED_HEIGHT_MIN};
+use super::geometry::{
+    COMMAND_ASPECT, ClusterLayout, LogRowSize, NARROW_COLUMN, PixelSize, ROWS_HEAD, TERM_PADDING,
+    TITLED_HEIGHT_MIN,
+};
 use super::lesson_layers::{LessonLayers, PictureLayer};
-use super::logs::columns::{COMMAND_ASPECT, NARROW, TERM_PADDING};
 use crate::ui::state::page_state::ServerArrangement;
 
 /// Below this width the logs don't fit beside a ring of servers, and below this height the ring doesn't fit.
@@ -213,7 +215,7 @@ fn cluster_width_in_rows(
             return (width * NARROW_ROWS_SHARE).round();
         }
         // Omit the count of further messages if long logs need its room.
-        let logs = columns * NARROW + NARROW_LOGS_PADDING;
+        let logs = columns * NARROW_COLUMN + NARROW_LOGS_PADDING;
         return if logs > width - CARD_AND_COUNT_WIDTH { ONE_CARD_WIDTH } else { CARD_AND_COUNT_WIDTH };
     }
 

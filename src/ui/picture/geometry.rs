@@ -117,6 +117,13 @@ pub struct PixelSize {
     pub height: f64,
 }
 
+/// The width of a log column that shows only terms, with its gap, in CSS pixels.
+pub const NARROW_COLUMN: f64 = 22.0;
+/// The preferred width of a log column with commands, as a multiple of a cell's height.
+pub const COMMAND_ASPECT: f64 = 1.45;
+/// How much wider than a cell's height a log column without commands prefers to be.
+pub const TERM_PADDING: f64 = 8.0;
+
 /// The vertical dimensions of the logs' rows, in CSS pixels. Servers that are drawn in rows use them too.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LogRowSize {

@@ -2,17 +2,11 @@
 //! then are folded into one block.
 
 use super::view::{LogCellView, LogRowView};
-use crate::ui::picture::geometry::LogRowSize;
+use crate::ui::picture::geometry::{COMMAND_ASPECT, LogRowSize, NARROW_COLUMN, TERM_PADDING};
 use crate::ui::picture::text_width;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The width of a column that shows only terms, with its gap, in CSS pixels.
-pub const NARROW: f64 = 22.0;
-/// The preferred width of a column with commands, as a multiple of a cell's height.
-pub const COMMAND_ASPECT: f64 = 1.45;
-/// How much wider than a cell's height a column without commands prefers to be.
-pub const TERM_PADDING: f64 = 8.0;
 /// The maximum width of a command, in em.
 const COMMAND_MAX: f64 = 14.0;
 /// The share of the width in which the newest entries still show their commands.
@@ -50,7 +44,7 @@ fn widths(rows: &[Rc<LogRowView>], index: u64, size: LogRowSize) -> (f64, f64) {
         |cell| term_room(cell, size) + text_width::width(&cell.text).min(COMMAND_MAX) * size.font_size();
     match cells.map(width).reduce(f64::max) {
         Some(text) => ((text + 18.0).max(54.0), (text + 32.0).max(size.cell * COMMAND_ASPECT)),
-        None => (NARROW, (size.cell + TERM_PADDING).max(NARROW)),
+        None => (NARROW_COLUMN, (size.cell + TERM_PADDING).max(NARROW_COLUMN)),
     }
 }
 
@@ -72,7 +66,8 @@ impl LogColumns {
         // The note gives way to logs without commands, which are there to be compared. It also gives way to a
         // short log, unless the note will stay because the leader cannot reach a majority.
         let is_short = first == 1 && columns.len() <= SHORT;
-        if columns.iter().all(|(least, _)| *least == NARROW) || is_short && !rows.iter().any(|row| row.stuck)
+        if columns.iter().all(|(least, _)| *least == NARROW_COLUMN)
+            || is_short && !rows.iter().any(|row| row.stuck)
         {
             note = note.min(right - left - least(&columns)).max(0.0);
         }
@@ -81,11 +76,11 @@ impl LogColumns {
         let room = (right - left - note).max(1.0);
         let fold = |first: u64| if first > 1 { (room * 0.2).clamp(52.0, 88.0).round() } else { 0.0 };
         let old = columns.len().saturating_sub(2);
-        let fits_shrunk = is_short && old as f64 * NARROW + least(&columns[old..]) <= room;
+        let fits_shrunk = is_short && old as f64 * NARROW_COLUMN + least(&columns[old..]) <= room;
         let mut shrunk = 0;
         while columns.len() > 1 && fold(first) + least(&columns) > room {
             if fits_shrunk && shrunk < old || least(&columns[shrunk + 1..]) >= room * READABLE {
-                columns[shrunk] = (NARROW, NARROW);
+                columns[shrunk] = (NARROW_COLUMN, NARROW_COLUMN);
                 shrunk += 1;
             } else {
                 columns.remove(0);
@@ -98,7 +93,7 @@ impl LogColumns {
         let share = ((room - fold(first) - least(&columns)) / slack.max(1.0)).clamp(0.0, 1.0);
         let mut edges = vec![left + fold(first)];
         for (least, best) in columns {
-            let width = (least + (best - least) * share).min(room - fold(first)).max(NARROW).floor();
+            let width = (least + (best - least) * share).min(room - fold(first)).max(NARROW_COLUMN).floor();
             edges.push(edges[edges.len() - 1] + width);
         }
         LogColumns { first, left, right, edges }
@@ -162,13 +157,18 @@ mod tests {
         let columns = fit(177..=200, "x = 200", 500.0);
         let widths = widths(&columns);
         assert!(columns.first > 177 && columns.span(200).is_some() && columns.end_of(200) <= 500.0);
-        assert!(widths.is_sorted() && widths[0] == NARROW && widths[widths.len() - 3] > 80.0, "{widths:?}");
+        assert!(
+            widths.is_sorted() && widths[0] == NARROW_COLUMN && widths[widths.len() - 3] > 80.0,
+            "{widths:?}"
+        );
     }
 
     #[test]
     fn the_last_column_remains_in_any_room() {
         for room in -40..120 {
-            assert!(fit(1..=5, "x = 1", f64::from(room)).span(5).is_some_and(|(_, width)| width >= NARROW));
+            assert!(
+                fit(1..=5, "x = 1", f64::from(room)).span(5).is_some_and(|(_, width)| width >= NARROW_COLUMN)
+            );
         }
     }
 
@@ -185,6 +185,6 @@ mod tests {
     #[test]
     fn the_twelve_columns_of_figure_7_fit_on_a_phone() {
         let columns = fit(1..=12, "", 270.0);
-        assert_eq!((columns.first, widths(&columns)), (1, vec![NARROW; 12]));
+        assert_eq!((columns.first, widths(&columns)), (1, vec![NARROW_COLUMN; 12]));
     }
 }
