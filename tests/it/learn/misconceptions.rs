@@ -128,7 +128,7 @@ const TOPICS: [MisconceptionCoverage; 8] = [
 
 const HEAD: &str = "# What confronts which belief
 
-Made by `WAVETANK_GOLDEN=write cargo test --test it learn::beliefs::` from the lessons; the same test compares it.
+Made by `WAVETANK_GOLDEN=write cargo test --test it learn::misconceptions::` from the lessons; the same test compares it.
 
 Most mistakes about Raft are not gaps but beliefs. For each there is a prediction that it gets wrong, something to do about it, another question, and a challenge or an experiment of the laboratory. Numbers are steps.
 ";

@@ -116,7 +116,7 @@ fn a_snapshot_carries_the_configuration() {
     });
 }
 
-/// With sessions: three servers, and S1 leads.
+/// Three servers with client sessions on.
 fn sessions() -> Setup {
     let mut setup = Setup::new(3, 1);
     setup.options.sessions = true;
