@@ -75,7 +75,8 @@ mod slow {
                 _ => 0,
             };
             let failure = with_suite(name, &[], |suite| find_failure(suite, part, run_number));
-            let Some(GuestTestFailure { verdict, run, .. }) = failure else { panic!("{name} is not found") };
+            let Some(GuestTestFailure { verdict, run, faults, .. }) = failure else { panic!("{name} is not found") };
+assert!(!faults.concat().contains(" S1"), "the lab numbers its servers from 0: {faults:?}");
             assert!(checks.contains(&verdict.check.as_str()), "{name}: {verdict:?}");
             assert!(
                 find_marked_line(name).is_none_or(|line| verdict.sentence.contains(&line)),

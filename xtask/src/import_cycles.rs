@@ -88,7 +88,7 @@ fn find_cycles_in(folder: &[String], sources: &[ModuleImports]) -> Vec<String> {
     if CYCLES_ALLOWED.iter().any(|(name, _)| *name == folder.join("::")) {
         return Vec::new();
     }
-    let mut doors: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let mut edges: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for source in sources.iter().filter(|source| source.module.starts_with(folder)) {
         let Some(from) = source.module.get(folder.len()) else { continue };
         let to = source
@@ -96,22 +96,22 @@ fn find_cycles_in(folder: &[String], sources: &[ModuleImports]) -> Vec<String> {
             .iter()
             .filter_map(|path| resolve_child(path, folder, sources))
             .filter(|to| to != from);
-        doors.entry(from.clone()).or_default().extend(to);
+        edges.entry(from.clone()).or_default().extend(to);
     }
     let reach: BTreeMap<&String, BTreeSet<&String>> =
-        doors.keys().map(|room| (room, transitive_imports(room, &doors))).collect();
+        edges.keys().map(|room| (room, transitive_imports(room, &edges))).collect();
     let is_ring =
         |a: &String, b: &String| reach[a].contains(b) && reach.get(b).is_some_and(|from| from.contains(a));
     let mut reported = BTreeSet::new();
     let mut rings = Vec::new();
-    for room in doors.keys() {
-        let ring: Vec<&str> = doors.keys().filter(|other| is_ring(room, other)).map(String::as_str).collect();
+    for room in edges.keys() {
+        let ring: Vec<&str> = edges.keys().filter(|other| is_ring(room, other)).map(String::as_str).collect();
         if ring.len() > 1 && reported.insert(ring.clone()) {
             rings.push(format!(
                 "`{}`: {} import each other: {}",
                 folder.join("::"),
                 ring.join(", "),
-                describe_cycle_imports(&ring, &doors)
+                describe_cycle_imports(&ring, &edges)
             ));
         }
     }
@@ -133,11 +133,11 @@ fn resolve_child(path: &[String], folder: &[String], sources: &[ModuleImports]) 
 }
 
 /// The modules that a module imports, directly or through others.
-fn transitive_imports<'a>(from: &str, doors: &'a BTreeMap<String, BTreeSet<String>>) -> BTreeSet<&'a String> {
+fn transitive_imports<'a>(from: &str, edges: &'a BTreeMap<String, BTreeSet<String>>) -> BTreeSet<&'a String> {
     let mut found: BTreeSet<&String> = BTreeSet::new();
     let mut open: Vec<&str> = vec![from];
     while let Some(room) = open.pop() {
-        for next in doors.get(room).into_iter().flatten() {
+        for next in edges.get(room).into_iter().flatten() {
             if found.insert(next) {
                 open.push(next);
             }
@@ -147,9 +147,9 @@ fn transitive_imports<'a>(from: &str, doors: &'a BTreeMap<String, BTreeSet<Strin
 }
 
 /// Describes the imports among the members of a cycle.
-fn describe_cycle_imports(ring: &[&str], doors: &BTreeMap<String, BTreeSet<String>>) -> String {
+fn describe_cycle_imports(ring: &[&str], edges: &BTreeMap<String, BTreeSet<String>>) -> String {
     let inside = |room: &str| {
-        let to: Vec<&str> = doors[room].iter().map(String::as_str).filter(|to| ring.contains(to)).collect();
+        let to: Vec<&str> = edges[room].iter().map(String::as_str).filter(|to| ring.contains(to)).collect();
         format!("{room} -> {}", to.join(" + "))
     };
     ring.iter().map(|room| inside(room)).collect::<Vec<_>>().join("; ")

@@ -9,7 +9,7 @@
 //! ```
 //! use wavetank_sim::sim::{Action, SimOptions};
 //!
-//! let action = wavetank_js::args::action(r#"{ "crash": "S2" }"#, &Options::default());
+//! let action = wavetank_js::args::action(r#"{ "crash": "S2" }"#, &SimOptions::default());
 //! assert!(matches!(action, Ok(Action::Crash { server }) if server.to_string() == "S2"));
 //! ```
 

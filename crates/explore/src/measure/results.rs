@@ -111,8 +111,16 @@ impl ExperimentResults {
     #[must_use]
     pub fn reused_for(&self, experiment: Experiment) -> ExperimentResults {
         let mut results = ExperimentResults::new(experiment);
-        for curve in &self.curves {
-            results.add(&curve.setting, self.experiment.seed(0), &curve.values);
+        if results.experiment.seed(0) != self.experiment.seed(0) {
+            return results;
+        }
+
+        for curve in &mut results.curves {
+            let Some(known) = self.curves.iter().find(|known| known.setting == curve.setting) else { continue };
+            curve.values.extend(known.values.iter().take(results.experiment.trials() as usize));
+            if curve.values.contains(&None) {
+                curve.reached_event_limit = known.reached_event_limit;
+            }
         }
         results
     }

@@ -13,7 +13,7 @@ pub const FORMAT: u32 = 1;
 /// The format of a recording that holds the answers of guests. Earlier releases refuse it.
 const FORMAT_WITH_GUESTS: u32 = 2;
 /// The version of the simulator's behaviour. It increases whenever the same recording would replay
-/// differently. Older recordings run with the current behaviour, and [`super::Standing`] says whether they
+/// differently. Older recordings run with the current behaviour, and [`super::ReplayStatus`] says whether they
 /// diverge.
 pub const SEMANTICS: u32 = 2;
 /// The most actions in a recording.

@@ -27,7 +27,7 @@ pub struct ShrinkArgs {
     #[arg(long, value_name = "PROPERTY", value_parser = parse_property)]
     property: Option<Property>,
     /// A goal that must still be reached, instead of a violation; see `wavetank help goals`
-    #[arg(long, value_name = "EXPR", conflicts_with = "parse_property")]
+    #[arg(long, value_name = "EXPR", conflicts_with = "property")]
     goal: Option<Goal>,
     /// Maximum number of recordings to try
     #[arg(long, value_name = "N", default_value_t = 100_000)]

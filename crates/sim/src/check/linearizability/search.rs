@@ -109,9 +109,9 @@ pub(super) struct LinearizationSearch<'a> {
     first: u32,
     /// The operations that return after `first` but are already ordered, sorted.
     early: Vec<u32>,
-    /// The number of unanswered operations used from each class. `used_classes` holds the same as a sorted
-    /// multiset.
+    /// For each class of unanswered operations with the same effect, how many are ordered already.
     used: Vec<u32>,
+    /// The classes of those ordered operations, sorted, with repeats.
     used_classes: Vec<u32>,
     order: Vec<LinearizationStep>,
     forks: Vec<BacktrackPoint>,

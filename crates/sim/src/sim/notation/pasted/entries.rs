@@ -212,9 +212,9 @@ fn rewrite_fields(
         }
 
         let term = |entry: &EntryFields| {
-            // `numbers` holds no signs, so it must not supply the term of an entry with a negative field.
-            let is_negative =
-                entry.text.split([',', ':', ';']).map(str::trim).any(super::server_facts::starts_negative);
+            // `numbers` holds no signs, so check the fields for index and term. A later value may be negative.
+            let fields = entry.text.split([',', ':', ';']).map(str::trim);
+            let is_negative = fields.take(2).any(super::server_facts::starts_negative);
             let unlabelled = if is_negative { None } else { entry.numbers.get(column).copied() };
             let term = entry.term.or(unlabelled).filter(|term| *term > 0);
             term.map(Term)

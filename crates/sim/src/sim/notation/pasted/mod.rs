@@ -159,6 +159,11 @@ mod tests {
     }
 
     #[test]
+    fn a_command_may_have_a_negative_value() {
+        assert_eq!(first_server("S1: (1,1,-5) (2,1,7) (3,2,4)"), "S1:F2 112");
+    }
+
+    #[test]
     fn hyphens_and_dashes_are_not_signs() {
         for text in ["S1 (term-2): 1 1", "S1 (term - 2): 1 1", "S1 - 1 1 (term 2)", "S1 (term 2): 1-1"] {
             assert_eq!(first_server(text), "S1:F2 11", "{text}");
